@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import './globals.js';
 import { get, isAdmin, list } from '../../main/resources/static/api.js';
 import { lookUp } from '../../main/resources/static/get/lookup.js';
 
@@ -45,7 +46,7 @@ test('a link becomes neither a URL nor a file name, but a name does', async () =
   const read = { kind: 'folder', path: '', zoneId: 'zone:0123456789', readId: 'r', entries: 2, bytes: 999_500 };
   const urls = answerWith(read, read);
   const found = await lookUp(`${'s'.repeat(63)}.mesh`, signal);
-  assert.deepEqual([...urls, found.url], ['api/v1/reads', 'api/v1/reads/r/download?name=mesh-01234567']);
+  assert.deepEqual([...urls, found.url], ['api/v1/reads', 'api/v1/reads/r/download?name=mesh-01234567&pageKey=KEY']);
   assert.equal(found.detail, '1.00 MB in 2 files and folders');
   assert.equal((await lookUp('photos', signal)).title, 'photos');
 });
@@ -53,5 +54,5 @@ test('a link becomes neither a URL nor a file name, but a name does', async () =
 test('a capsule id in quotes is fetched without being announced', async () => {
   const id = 'ab'.repeat(32);
   answerWith({ name: 'tool', length: 1 });
-  assert.equal((await lookUp(`“${id}”`, signal)).url, `api/v1/capsules/${id}/content?fetch=true`);
+  assert.equal((await lookUp(`“${id}”`, signal)).url, `api/v1/capsules/${id}/content?fetch=true&pageKey=KEY`);
 });

@@ -12,5 +12,6 @@ Object.assign(globalThis, {
   htm: String.raw,
   window: globalThis,
   document: new EventTarget(),
-  location: { hash: '' },
+  location: { hash: '', pathname: '/' },
+  localStorage: { getItem: () => 'KEY' },
 });

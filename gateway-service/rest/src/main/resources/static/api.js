@@ -3,7 +3,8 @@
 import { withControls } from './ui/controls.js';
 
 const ROOT = 'api/v1/';
-const PAGE_HEADER = 'X-Mesh-Page';
+export const PAGE_HEADER = 'X-Mesh-Page';
+export const KEY_PARAMETER = 'pageKey';
 const NO_ANSWER = 'The node does not answer. Check that it is running, and try again.';
 export const PAGE_ITEMS = 200;
 let admin = false;
@@ -25,8 +26,18 @@ export class ApiError extends Error {
   }
 }
 
-/** @param {string} path */
-export const apiUrl = path => ROOT + path;
+// The node accepts its cookie only together with this key, because a browser sends the cookie to every port of the host.
+const keyName = () => `key ${location.pathname.replace(/[^/]*$/, '')}`;
+const pageKey = () => localStorage.getItem(keyName()) ?? 'none';
+
+/** @param {string | null} key is null to forget the key */
+export const storeKey = key => key === null ? localStorage.removeItem(keyName()) : localStorage.setItem(keyName(), key);
+
+/**
+ * Returns the URL for a download or an event stream, where the page cannot set a header.
+ * @param {string} path
+ */
+export const apiUrl = path => `${ROOT}${path}${path.includes('?') ? '&' : '?'}${KEY_PARAMETER}=${pageKey()}`;
 
 /**
  * @param {string} method
@@ -36,8 +47,8 @@ export const apiUrl = path => ROOT + path;
  * @returns {Promise<any>} JSON, or text
  */
 export async function send(method, path, body, signal) {
-  const headers = { [PAGE_HEADER]: '1', ...body && { 'Content-Type': 'application/json' } };
-  const answer = await fetch(apiUrl(path), { method, headers, body: JSON.stringify(body), signal }).catch(cause => {
+  const headers = { [PAGE_HEADER]: pageKey(), ...body && { 'Content-Type': 'application/json' } };
+  const answer = await fetch(ROOT + path, { method, headers, body: JSON.stringify(body), signal }).catch(cause => {
     throw signal?.aborted ? cause : new Error(NO_ANSWER, { cause });
   });
   const content = answer.headers.get('Content-Type')?.includes('json') ? await answer.json() : await answer.text();
@@ -80,8 +91,8 @@ export function upload(path, body, { signal, onProgress, title, folderName, endM
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
     const request = new XMLHttpRequest();
-    request.open('POST', apiUrl(path));
-    request.setRequestHeader(PAGE_HEADER, '1');
+    request.open('POST', ROOT + path);
+    request.setRequestHeader(PAGE_HEADER, pageKey());
     request.setRequestHeader('Content-Type', 'application/octet-stream');
     if (title) request.setRequestHeader('Mesh-Title', encodeURIComponent(title.toWellFormed()));
     if (folderName !== undefined) request.setRequestHeader('Mesh-Folder-Name', encodeURIComponent(folderName.toWellFormed()));

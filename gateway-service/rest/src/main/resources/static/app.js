@@ -5,7 +5,7 @@ import { nameNodes } from './format.js';
 import { FriendsView } from './friends/friends-view.js';
 import { Health, outageOf, STATUS_TIMEOUT_MILLIS } from './health.js';
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from './libraries.js';
-import { Login, signInFromFragment, signOut } from './login.js';
+import { Login, signInFromFragment, signOut, takeKeyFromQuery } from './login.js';
 import { MirrorsView } from './mirrors/mirrors-view.js';
 import { NamesView } from './names/names-view.js';
 import { OperatorView } from './operator/operator-view.js';
@@ -82,5 +82,6 @@ function App() {
     </main>`;
 }
 
+takeKeyFromQuery();
 addEventListener('hashchange', signInFromFragment);
 signInFromFragment().then(() => render(html`<${App} />`, /** @type {HTMLElement} */ (document.getElementById('app'))));

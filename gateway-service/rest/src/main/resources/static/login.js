@@ -1,4 +1,4 @@
-import { ApiError } from './api.js';
+import { ApiError, KEY_PARAMETER, PAGE_HEADER, storeKey } from './api.js';
 import { html } from './libraries.js';
 import { closeDialog, showDialog } from './ui/dialog.js';
 import { Field } from './ui/field.js';
@@ -14,17 +14,27 @@ async function signIn({ token }) {
   const headers = { 'Content-Type': 'application/json' };
   const answer = await fetch('login', { method: 'POST', headers, body: JSON.stringify({ token }) });
   if (!answer.ok) throw new ApiError(answer.status, await answer.json().catch(() => null));
+  storeKey(answer.headers.get(PAGE_HEADER));
 }
 
 /** Reloads the page, so that no link stays in its memory. */
 export async function signOut() {
   const answer = await fetch('login', { method: 'DELETE' }).catch(() => undefined);
   if (!answer?.ok) throw new Error('The node does not answer, so you are still signed in. Try again, or delete this site’s cookies.');
+  storeKey(null);
   location.reload();
 }
 
 /** @param {string} reason */
 const explainRefusal = reason => void showDialog('That address did not sign you in', html`<p>${reason}</p>`, { id: 'notice' });
+
+/** Stores and removes the key with which the node redirects the address from “mesh page”. */
+export function takeKeyFromQuery() {
+  const key = new URLSearchParams(location.search).get(KEY_PARAMETER);
+  if (!key?.match(/^[0-9a-f]{64}$/)) return;
+  storeKey(key);
+  history.replaceState(null, '', location.pathname + location.hash);
+}
 
 /** Uses and removes a token in the URL's fragment, which browsers never send. The node redirects an outdated address to #refused. */
 export async function signInFromFragment() {

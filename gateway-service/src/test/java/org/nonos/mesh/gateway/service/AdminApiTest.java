@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
@@ -239,9 +240,31 @@ class AdminApiTest {
         HttpResponse<String> login = signIn("{\"token\":\"" + token + "\"}");
         assertThat(login.statusCode()).isEqualTo(204);
         String cookie = login.headers().firstValue("set-cookie").orElseThrow();
-        assertThat(send(request("/api/v1/peers").header("Cookie", cookie.split(";")[0]))
+        String key = login.headers().firstValue("x-mesh-page").orElseThrow();
+        assertThat(send(request("/api/v1/peers")
+                                .header("Cookie", cookie.split(";")[0])
+                                .header("X-Mesh-Page", key))
                         .statusCode())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void neitherTheCookieThatOtherPortsSeeNorTheKeyOpensAnything() throws Exception {
+        HttpResponse<String> login = signIn("{\"token\":\"" + token + "\"}");
+        String pair = login.headers().firstValue("set-cookie").orElseThrow().split(";")[0];
+        String value = pair.substring(pair.indexOf('=') + 1);
+        String key = login.headers().firstValue("x-mesh-page").orElseThrow();
+        assertThat(pair + key).doesNotContain(token);
+
+        for (HttpRequest.Builder half : List.of(
+                request("/api/v1/peers").header("Cookie", pair),
+                request("/api/v1/peers").header("Cookie", pair).header("X-Mesh-Page", value),
+                request("/api/v1/peers").header("Authorization", "Bearer " + value),
+                request("/api/v1/peers").header("X-Mesh-Page", key),
+                request("/api/v1/peers?pageKey=" + key),
+                request("/login?token=" + value))) {
+            assertProblem(send(half), 401, "token-missing-or-wrong");
+        }
     }
 
     @Test
@@ -278,10 +301,12 @@ class AdminApiTest {
         String cookie = login.headers().firstValue("set-cookie").orElseThrow();
         assertThat(cookie).contains("HttpOnly").contains("SameSite=Strict");
         String pair = cookie.substring(0, cookie.indexOf(';'));
-        assertThat(send(request("/api/v1/peers").header("Cookie", pair)).statusCode())
+        String key =
+                URI.create(login.headers().firstValue("location").orElseThrow()).getQuery();
+        assertThat(send(request("/api/v1/peers?" + key).header("Cookie", pair)).statusCode())
                 .isEqualTo(200);
         assertProblem(
-                send(request("/api/v1/invitations")
+                send(request("/api/v1/invitations?" + key)
                         .header("Cookie", pair)
                         .header("Origin", "http://evil.example")
                         .POST(BodyPublishers.noBody())),

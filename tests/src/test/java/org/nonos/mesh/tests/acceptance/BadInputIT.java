@@ -217,8 +217,10 @@ class BadInputIT {
         assertThat(http.raw("GET /api/v1/status HTTP/1.1\r\n" + http.authorisation())
                         .status())
                 .isBetween(400, 403);
-        assertThat(http.raw("POST /api/v1/invitations HTTP/1.1\r\nHost: 127.0.0.1\r\nOrigin: https://evil.example\r\n"
-                                + "Content-Length: 0\r\nCookie: " + http.cookie() + "\r\n")
+        RawHttp.Login login = http.signIn();
+        assertThat(http.raw("POST /api/v1/invitations" + login.query()
+                                + " HTTP/1.1\r\nHost: 127.0.0.1\r\nOrigin: https://evil.example\r\n"
+                                + "Content-Length: 0\r\nCookie: " + login.cookie() + "\r\n")
                         .status())
                 .isEqualTo(403);
         assertThat(figures.refused("gateway")).isGreaterThanOrEqualTo(before + 5);

@@ -358,9 +358,12 @@ class PageIT {
             }
             browser.open(client.loginUrl());
             user.sees("#share-panel", "Drop files");
+            String status = browser.resolve("import('./api.js').then(it => it.apiUrl('status'))");
+            assertThat(browser.resolve("fetch('" + status + "').then(it => it.status)"))
+                    .isEqualTo("200");
             user.press("header", "Sign out");
             user.sees("#login", "needs the node’s token");
-            assertThat(browser.resolve("fetch('api/v1/status').then(it => it.status)"))
+            assertThat(browser.resolve("fetch('" + status + "').then(it => it.status)"))
                     .isEqualTo("401");
         }
     }
@@ -378,7 +381,8 @@ class PageIT {
                     browser,
                     "[window, ...others].every(it => it.document.getElementById('live')?.textContent === 'live')",
                     "true");
-            assertThat(browser.resolve("fetch('api/v1/status').then(it => it.status)"))
+            assertThat(browser.resolve(
+                            "import('./api.js').then(it => fetch(it.apiUrl('status'))).then(it => it.status)"))
                     .isEqualTo("200");
             browser.evaluate("others.forEach(it => it.close())");
 

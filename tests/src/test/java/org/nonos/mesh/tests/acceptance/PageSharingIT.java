@@ -425,6 +425,8 @@ class PageSharingIT {
             String admin = "http://localhost:" + owner.client().url().getPort();
             browser.open(owner.client().loginUrl().replace("127.0.0.1", "localhost"));
             user.sees("#share-panel", "Drop files");
+            // Even a page that has learnt the key is refused.
+            String zones = browser.resolve("import('./api.js').then(it => it.apiUrl('zones'))");
             Map.of("alias.localhost", "token-missing-or-wrong", "localhost", "other-origin")
                     .forEach((host, refusal) -> {
                         browser.open("http://" + host + ":" + site.getAddress().getPort());
@@ -432,7 +434,7 @@ class PageSharingIT {
                         Promise.allSettled([['api/v1/zones', 'cors'], ['api/v1/zones', 'no-cors'], ['icon.svg', 'no-cors']]
                           .map(([path, mode]) => fetch(`%s/${path}`, { mode, credentials: 'include' })))
                           .then(all => all.map(it => it.status).join())""".formatted(admin))).isEqualTo("rejected,rejected,rejected");
-                        browser.evaluate("location = '" + admin + "/api/v1/zones'");
+                        browser.evaluate("location = '" + admin + "/" + zones + "'");
                         user.sees("body", refusal);
                     });
         } finally {

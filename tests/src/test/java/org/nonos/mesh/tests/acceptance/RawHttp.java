@@ -46,8 +46,15 @@ final class RawHttp {
         return "Authorization: Bearer " + token + "\r\n";
     }
 
-    String cookie() {
-        return "mesh-admin-" + base.getPort() + "=" + token;
+    /** Holds what a browser has once it has signed in. The query carries the page's key. */
+    record Login(String cookie, String query) {}
+
+    Login signIn() throws IOException {
+        String answer = raw("GET /login?token=" + token + " HTTP/1.1\r\nHost: 127.0.0.1\r\n")
+                .text();
+        return new Login(
+                answer.replaceFirst("(?is).*?Set-Cookie: ([^;]+).*", "$1"),
+                answer.replaceFirst("(?is).*?Location: \\./(\\S+).*", "$1"));
     }
 
     Socket connect() throws IOException {

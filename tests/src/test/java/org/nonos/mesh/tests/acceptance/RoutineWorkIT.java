@@ -64,10 +64,9 @@ class RoutineWorkIT {
         return URI.create("http://127.0.0.1:" + metricsPort + path);
     }
 
-    private static HttpRequest fromPage(String path, String token) {
-        URI url = node.client().url();
-        return HttpRequest.newBuilder(url.resolve(path))
-                .header("Cookie", "mesh-admin-" + url.getPort() + "=" + token)
+    private static HttpRequest fromPage(String path, RawHttp.Login login) {
+        return HttpRequest.newBuilder(node.client().url().resolve(path + login.query()))
+                .header("Cookie", login.cookie())
                 .build();
     }
 
@@ -76,7 +75,8 @@ class RoutineWorkIT {
         String old = token("admin-token");
         String read = token("read-token");
         URI status = node.client().url().resolve("api/v1/status");
-        HttpResponse<InputStream> events = HTTP.send(fromPage("api/v1/events", old), BodyHandlers.ofInputStream());
+        RawHttp.Login login = new RawHttp(node).signIn();
+        HttpResponse<InputStream> events = HTTP.send(fromPage("api/v1/events", login), BodyHandlers.ofInputStream());
         assertThat(events.statusCode()).isEqualTo(200);
         FutureTask<Long> following = new FutureTask<>(() -> events.body().transferTo(OutputStream.nullOutputStream()));
         Thread.startVirtualThread(following);
@@ -84,7 +84,7 @@ class RoutineWorkIT {
         assertThat(node.mesh("config", "replace-token").done()).doesNotContain(token("admin-token"));
 
         assertThat(get(status, old).statusCode()).isEqualTo(401);
-        assertThat(HTTP.send(fromPage("api/v1/status", old), BodyHandlers.discarding())
+        assertThat(HTTP.send(fromPage("api/v1/status", login), BodyHandlers.discarding())
                         .statusCode())
                 .isEqualTo(401);
         await().atMost(TestMesh.LIMIT).until(following::isDone);

@@ -1,6 +1,5 @@
 package org.nonos.mesh.gateway.service.web;
 
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +12,6 @@ import org.nonos.mesh.admin.token.PublishTokenJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.kit.http.AllowedHosts;
 import org.springframework.core.Ordered;
-import org.springframework.http.HttpCookie;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -36,11 +34,8 @@ public final class AdminGuard implements WebFilter, Ordered {
     private static final Pattern PAGE = Pattern.compile("/(login|([a-z]+/)?[a-z-]+\\.(html|js|css|svg|ico))?"
             + "|/(webjars|_static)/[a-z]+/\\d[\\d.]*/([a-z]+/){0,2}[a-z.]+\\.js");
 
-    /** Tells the page which token its cookie holds. */
+    /** Tells the page with which token it has signed in. */
     private static final String ACCESS_HEADER = "X-Mesh-Access";
-
-    /** No other origin's page can send it: a browser would ask first, and this node allows none. */
-    static final String OWN_PAGE_HEADER = "X-Mesh-Page";
 
     /** Among the hosts, for a node behind address translation. DNS rebinding needs a name, so it stays impossible. */
     private static final String ANY_ADDRESS = "ip:*";
@@ -73,12 +68,6 @@ public final class AdminGuard implements WebFilter, Ordered {
         this.refusals = refusals;
     }
 
-    /** Cookies of one host are shared by all its ports: each node of a machine has its own name. */
-    static String cookieName(ServerHttpRequest request) {
-        InetSocketAddress local = request.getLocalAddress();
-        return "mesh-admin-" + (local == null ? 0 : local.getPort());
-    }
-
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         ServerHttpRequest request = exchange.getRequest();
@@ -95,7 +84,10 @@ public final class AdminGuard implements WebFilter, Ordered {
         if (scoped.isPresent()) {
             return filterScoped(scoped.get(), exchange, chain);
         }
-        AdminToken.Secret secret = token.find(shownToken(request)).orElse(null);
+        AdminToken.Secret secret = bearer(request)
+                .map(token::find)
+                .orElseGet(() -> token.find(PageLogin.in(request)))
+                .orElse(null);
         if (secret == null) {
             return refuse(exchange, unauthorised());
         }
@@ -170,11 +162,6 @@ public final class AdminGuard implements WebFilter, Ordered {
         return !PAGE.matcher(path).matches();
     }
 
-    private static String shownToken(ServerHttpRequest request) {
-        HttpCookie cookie = request.getCookies().getFirst(cookieName(request));
-        return bearer(request).orElse(cookie == null ? "" : cookie.getValue());
-    }
-
     private static @Nullable CallFailure judge(ServerWebExchange exchange, boolean admin) {
         ServerHttpRequest request = exchange.getRequest();
         if (admin) {
@@ -222,7 +209,7 @@ public final class AdminGuard implements WebFilter, Ordered {
             return true;
         }
         String origin = request.getHeaders().getOrigin();
-        if (origin == null || request.getHeaders().containsHeader(OWN_PAGE_HEADER) || onlyLooks(request)) {
+        if (origin == null || request.getHeaders().containsHeader(PageLogin.KEY_HEADER) || onlyLooks(request)) {
             return false;
         }
         try {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.OperatorError;
@@ -51,11 +52,13 @@ public final class AdminToken {
     static final class Secret {
         private final Kind kind;
         private final String text;
+        private final PageLogin login;
         private final Sinks.Empty<Void> replaced = Sinks.empty();
 
         private Secret(Kind kind, String text) {
             this.kind = kind;
             this.text = text;
+            this.login = PageLogin.of(text);
         }
 
         Kind kind() {
@@ -238,9 +241,17 @@ public final class AdminToken {
     }
 
     Optional<Secret> find(String shown) {
+        return first(it -> it.is(shown));
+    }
+
+    Optional<Secret> find(PageLogin shown) {
+        return first(it -> it.login.matches(shown));
+    }
+
+    private Optional<Secret> first(Predicate<Secret> wanted) {
         return Stream.of(Kind.values())
                 .flatMap(kind -> Stream.ofNullable(secrets.get(kind)))
-                .filter(it -> it.is(shown))
+                .filter(wanted)
                 .findFirst();
     }
 

@@ -46,7 +46,7 @@ record EndpointSignature(List<String> parameters, List<String> lists, boolean re
     void check(MultiValueMap<String, String> query) {
         for (Map.Entry<String, List<String>> given : query.entrySet()) {
             String name = given.getKey();
-            if (!parameters.contains(name)) {
+            if (!parameters.contains(name) && !name.equals(PageLogin.KEY_PARAMETER)) {
                 throw Names.unknown("parameter", name, parameters);
             }
             if (given.getValue().size() > 1 && !lists.contains(name)) {

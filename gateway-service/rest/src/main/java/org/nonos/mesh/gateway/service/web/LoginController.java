@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Turns the token into a cookie for the web page, which scripts cannot read and other sites cannot send. */
+/** Turns the token into the {@link PageLogin} of the web page. */
 @Hidden
 @RestController
 public class LoginController {
@@ -43,15 +43,17 @@ public class LoginController {
     /** The page signs in with this call, because proxies write a request's URL into their logs. */
     @PostMapping(path = "/login", consumes = MediaType.APPLICATION_JSON_VALUE)
     ResponseEntity<Void> login(@RequestBody Credentials shown, ServerHttpRequest request) {
+        PageLogin login = loginWith(Objects.requireNonNullElse(shown.token(), ""));
         return ResponseEntity.noContent()
-                .header("Set-Cookie", cookie(Objects.requireNonNullElse(shown.token(), ""), request))
+                .header("Set-Cookie", cookie(login, request))
+                .header(PageLogin.KEY_HEADER, login.key())
                 .build();
     }
 
     /** Removes the cookie. Other sites cannot call this, because a browser asks before it sends their DELETE. */
     @DeleteMapping("/login")
     ResponseEntity<Void> logout(ServerHttpRequest request) {
-        ResponseCookie expired = ResponseCookie.from(AdminGuard.cookieName(request), "")
+        ResponseCookie expired = ResponseCookie.from(PageLogin.cookieName(request), "")
                 .httpOnly(true)
                 .sameSite("Strict")
                 .maxAge(Duration.ZERO)
@@ -70,13 +72,15 @@ public class LoginController {
                     .location(URI.create("./#refused"))
                     .build();
         }
+        PageLogin login = loginWith(shown);
+        // A fragment would replace the one with which the user has chosen a view.
         return ResponseEntity.status(HttpStatus.SEE_OTHER)
-                .header("Set-Cookie", cookie(shown, request))
-                .location(URI.create("./"))
+                .header("Set-Cookie", cookie(login, request))
+                .location(URI.create("./?" + PageLogin.KEY_PARAMETER + "=" + login.key()))
                 .build();
     }
 
-    private String cookie(String shown, ServerHttpRequest request) {
+    private PageLogin loginWith(String shown) {
         String plain = shown.strip();
         if (!token.mayRead(plain)) {
             throw new CallFailure(
@@ -84,8 +88,12 @@ public class LoginController {
                     ErrorCodes.TOKEN_MISSING_OR_WRONG,
                     "That is not this node's admin token. Run mesh page to get an address that signs you in.");
         }
+        return PageLogin.of(plain);
+    }
+
+    private static String cookie(PageLogin login, ServerHttpRequest request) {
         // The cookie has no path, because a proxy may serve the page below any path.
-        return ResponseCookie.from(AdminGuard.cookieName(request), plain)
+        return ResponseCookie.from(PageLogin.cookieName(request), login.cookie())
                 .httpOnly(true)
                 .sameSite("Strict")
                 .secure("https".equals(request.getHeaders().getFirst("X-Forwarded-Proto")))

@@ -86,7 +86,7 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
     /** The command shows a refusal to somebody who can type its options, and so does the node's page. */
     private static boolean wantsCommandAdvice(ServerWebExchange exchange) {
         HttpHeaders headers = exchange.getRequest().getHeaders();
-        return headers.containsHeader(ProblemJson.COMMAND_HEADER) || headers.containsHeader(AdminGuard.OWN_PAGE_HEADER);
+        return headers.containsHeader(ProblemJson.COMMAND_HEADER) || headers.containsHeader(PageLogin.KEY_HEADER);
     }
 
     private static Problem ofWeb(ResponseStatusException web) {
