@@ -70,6 +70,30 @@ class FolderHealthTest extends WithFakeReleases {
                 .containsExactly("main=old", "main=new", required.isEmpty() ? "app.log=started main=old" : "main=old");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLongSettlingGivesWayOnlyToAReleaseThatPassesItsCheck(boolean passes) throws Exception {
+        check = Optional.of(run -> {
+            if (!passes && content(run.folder().orElseThrow()).contains("next")) {
+                throw new HookFailure("ended with status 3");
+            }
+        });
+        afterHook = _ -> {
+            if (content().equals("main=new")) {
+                release("main=next");
+            }
+        };
+        health = Optional.of(new HealthCheck(_ -> {}, Duration.ofMinutes(3), it -> nowMillis += it.toMillis()));
+
+        follow(required, false);
+
+        assertThat(hooked)
+                .isEqualTo(
+                        passes
+                                ? List.of("main=old", "main=new", "main=old", "main=next")
+                                : List.of("main=old", "main=new"));
+    }
+
     @Test
     void aLaterFailureIsReportedUntilItEndsAndRestartsNothing() throws Exception {
         succeeds(required);

@@ -10,7 +10,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.ctl.follow.UpdateHook;
 import org.nonos.mesh.rollout.RolloutStatus;
-import org.nonos.mesh.rollout.follow.FollowDelay;
 
 /** Tests the rules for hooks that hold with and without {@code --atomic}. Time is virtual. */
 class FolderHooksTest extends WithFakeReleases {
@@ -27,6 +26,13 @@ class FolderHooksTest extends WithFakeReleases {
             nowMillis += 1_000;
         }
         throw new HookFailure("was stopped");
+    }
+
+    private void migrate(UpdateHook.Run run) {
+        for (int minutes = 0; minutes < 120; minutes++) {
+            nowMillis += MINUTE;
+            assertThat(run.superseded().getAsBoolean()).isFalse();
+        }
     }
 
     @ParameterizedTest
@@ -75,38 +81,37 @@ class FolderHooksTest extends WithFakeReleases {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRepairArrivesWithinAMinuteEvenIfEveryOtherHookHangs(boolean atomically) throws Exception {
+    void aNewerReleaseWaitsForAMigration(boolean atomically) throws Exception {
         begin(atomically);
-        release("main=hangs");
+        release("main=migrates");
         afterHook = run -> {
-            if (content().equals("main=hangs")) {
-                release("main=repair");
-            }
-            if (!content().equals("main=repair")) {
-                hang(run);
+            if (content().equals("main=migrates")) {
+                release("main=next");
+                migrate(run);
             }
         };
-        long startMillis = nowMillis;
+        succeeds(KEY);
         succeeds(KEY);
 
-        assertThat(hooked).endsWith("main=repair");
-        assertThat(nowMillis - startMillis).isLessThan(MINUTE);
+        assertThat(hooked).containsExactly("main=1", "main=migrates", "main=next");
+        assertThat(notes).filteredOn(it -> it.contains("--hook-timeout")).hasSize(1);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anUndoEndsAHangingHook(boolean atomically) throws Exception {
+    void anUndoWaitsForAMigration(boolean atomically) throws Exception {
         String first = begin(atomically);
-        release("main=hangs");
+        release("main=migrates");
         afterHook = run -> {
-            if (content().equals("main=hangs")) {
+            if (content().equals("main=migrates")) {
                 point(first);
-                hang(run);
+                migrate(run);
             }
         };
+        succeeds(KEY);
 
         assertThat(follow(KEY, false).phase()).isEqualTo(RolloutStatus.Phase.CURRENT);
-        assertThat(hooked).containsExactly("main=1", "main=hangs", "main=1");
+        assertThat(hooked).containsExactly("main=1", "main=migrates", "main=1");
     }
 
     @ParameterizedTest
@@ -126,15 +131,13 @@ class FolderHooksTest extends WithFakeReleases {
     }
 
     @Test
-    void aSlowHookIsLeftAloneWhileNoOtherReleaseIsDue() throws Exception {
-        delay = new FollowDelay(10 * MINUTE, 10 * MINUTE);
-        afterHook = run -> {
-            release("main=later");
+    void aSlowCheckIsLeftAloneWhileNoOtherReleaseIsDue() throws Exception {
+        check = Optional.of(run -> {
             for (int minutes = 0; minutes < 9; minutes++) {
                 nowMillis += MINUTE;
                 assertThat(run.superseded().getAsBoolean()).isFalse();
             }
-        };
+        });
         begin(true);
 
         assertThat(hooked).containsExactly("main=1");

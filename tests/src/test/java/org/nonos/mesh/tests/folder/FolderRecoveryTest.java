@@ -91,28 +91,6 @@ class FolderRecoveryTest extends WithFakeReleases {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aReleaseThatFailsItsCheckInterruptsNoMigration(boolean atomically) throws Exception {
-        atomic = atomically;
-        check = Optional.of(run -> {
-            if (content(run.folder().orElseThrow()).contains("bad")) {
-                throw new HookFailure("ended with status 3");
-            }
-        });
-        afterHook = run -> {
-            release("main=bad");
-            for (int minutes = 0; minutes < 3; minutes++) {
-                nowMillis += MINUTE;
-                assertThat(run.superseded().getAsBoolean()).isFalse();
-            }
-        };
-        release("main=migrates");
-        assertThat(fails(NONE)).contains("--check ended with status 3");
-        assertThat(hooked).containsExactly("main=migrates");
-        assertThat(content()).isEqualTo("main=migrates");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
     void aRollbackStartsTheCodeOfTheRelease(boolean withProof) throws Exception {
         List<String> required = withProof ? KEY : NONE;
         release("*main=1");

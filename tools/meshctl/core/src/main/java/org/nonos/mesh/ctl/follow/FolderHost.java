@@ -266,9 +266,7 @@ final class FolderHost {
         }
         Release next = node.status().next().orElseThrow();
         return call(() -> trial.passes(
-                next,
-                () -> !hooks.hasEnded()
-                        && node.status().next().filter(next::isSame).isPresent()));
+                next, () -> node.status().next().filter(next::isSame).isPresent()));
     }
 
     /** Returns whether another release is due that has a chance to run. */

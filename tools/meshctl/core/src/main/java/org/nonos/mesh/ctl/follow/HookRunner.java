@@ -11,9 +11,12 @@ import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.platform.process.UserShell;
 import org.nonos.mesh.rollout.Release;
 
-/** Runs a folder's hooks, and keeps reading the label meanwhile, so that a hook which hangs cannot keep a newer version out. */
+/**
+ * Runs a folder's hooks. During {@code --check} and {@code --health} it keeps reading the label, so that they cannot keep a newer version
+ * out. No newer version stops {@code --exec}, because that command may be migrating the application's data.
+ */
 final class HookRunner {
-    /** Every hook gets this long, so that releases in quick succession do not cut an ordinary restart short. */
+    /** A check gets this long, so that releases in quick succession do not cut an ordinary one short. */
     private static final long GRACE_MILLIS = Duration.ofSeconds(30).toMillis();
 
     private static final long LOOKUP_MILLIS = Duration.ofSeconds(15).toMillis();
@@ -25,11 +28,12 @@ final class HookRunner {
     private final Path processFile;
     private long lookupAtMillis;
     private boolean superseded;
+    private boolean announcedWait;
 
     /**
      * @param capsules whether the folder follows capsules, and not a shared folder
      * @param lookUp reads the label, and gives the result to the rollout's core
-     * @param processName names the state file that records the hook's process; a check may run beside {@code --exec}
+     * @param processName names the state file that records the hook's process; a check may run while another release settles
      */
     HookRunner(FolderRollout.Parts parts, boolean capsules, Runnable lookUp, String processName) throws IOException {
         this.parts = parts;
@@ -68,11 +72,23 @@ final class HookRunner {
     private void start(UpdateHook.Run run, boolean rollback) throws IOException, InterruptedException {
         FolderTerms.Hooks hooks = parts.terms().hooks();
         if (hooks.exec().isPresent()) {
-            hooks.exec().get().run(run);
+            announcedWait = false;
+            hooks.exec().get().run(new UpdateHook.Run(run.variables(), run.folder(), this::announceWait, processFile));
         }
         if (hooks.health().isPresent()) {
             hooks.health().get().awaitSettled(run, rollback, this::nowMillis);
         }
+    }
+
+    /** Says once that a slow {@code --exec} holds up newer releases, and always returns false, so that the command goes on. */
+    private boolean announceWait() {
+        if (capsules && !announcedWait && nowMillis() >= lookupAtMillis) {
+            announcedWait = true;
+            parts.listener()
+                    .note("the command of --exec is still running, and newer releases wait until it ends;"
+                            + " --hook-timeout can limit its time");
+        }
+        return false;
     }
 
     /** Runs {@code --health} once if it was given, and returns why it has failed. */
@@ -86,11 +102,6 @@ final class HookRunner {
                                 Optional.empty(),
                                 () -> false,
                                 processFile));
-    }
-
-    /** Returns whether the hook's process has ended while this thread was busy with a newer release. */
-    boolean hasEnded() {
-        return ShellHook.hasEnded(processFile);
     }
 
     /** Returns whether the last hook was stopped for a newer version, which says nothing against its release. */
@@ -107,7 +118,7 @@ final class HookRunner {
         hook.run(new UpdateHook.Run(variables, workingFolder, () -> isSuperseded(hasSuccessor), processFile));
     }
 
-    /** A shared folder may change all day, and its hook may be a long backup, so only a release's hook is ever superseded. */
+    /** A shared folder may change all day, so only the check of a release is ever superseded. */
     private boolean isSuperseded(BooleanSupplier hasSuccessor) {
         if (capsules && nowMillis() >= lookupAtMillis) {
             lookUp.run();

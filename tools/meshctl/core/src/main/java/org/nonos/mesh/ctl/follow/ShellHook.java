@@ -134,16 +134,6 @@ public record ShellHook(String command, Optional<Duration> timeout, boolean quie
         processOf(recorded).ifPresent(it -> Processes.stopTree(it, STOP_TIMEOUT));
     }
 
-    /** Returns false if the recorded process still runs, or if nothing is known of it. */
-    static boolean hasEnded(Path processFile) {
-        try {
-            String recorded = Files.readString(processFile);
-            return !recorded.isEmpty() && processOf(recorded).isEmpty();
-        } catch (IOException _) {
-            return false;
-        }
-    }
-
     private static Optional<ProcessHandle> processOf(String recorded) {
         return Optional.of(recorded)
                 .filter(it -> it.matches("\\d{1,18} .+"))

@@ -9,7 +9,7 @@ import org.nonos.mesh.install.InstallFailure;
 import org.nonos.mesh.rollout.Release;
 import org.nonos.mesh.rollout.RolloutFailure;
 
-/** Fetches and checks a newer release while {@code --exec} still runs, so that a release which would be refused interrupts nothing. */
+/** Fetches and checks a newer release while the present one settles, so that a release which would be refused interrupts nothing. */
 final class SuccessorTrial {
     /** A hook asks every 15 seconds, so a refused release gets another trial after about five minutes. */
     private static final int SKIPPED_AFTER_REFUSAL = 20;
@@ -48,7 +48,7 @@ final class SuccessorTrial {
                 forget();
             } else {
                 listener.note(
-                        "the command of --exec goes on, because the newer release cannot be used: " + e.getMessage());
+                        "the present release keeps settling, because the newer one cannot be used: " + e.getMessage());
             }
         }
         return passed;

@@ -86,7 +86,7 @@ final class UpdateOptions {
     @Option(
             names = "--listed",
             description =
-                    "Fetch releases in public, and serve them to other nodes. Servers then share one download, react to a release at once, and count as a copy for publish --wait. With --direct, they also skip the relays. Every node of the mesh can see which releases this node has.")
+                    "Fetch releases in public, and serve them to other nodes. Servers then share one download, react to a release at once, and count as a copy for publish --wait. With --direct, they also skip the relays. Whoever can read a release can see that this node has it.")
     boolean listed;
 
     @Option(
@@ -100,7 +100,7 @@ final class UpdateOptions {
             paramLabel = "DURATION",
             converter = TypedDuration.class,
             description =
-                    "Stop a command of --check, --exec or --health after this long, and count it as failed. Nothing stops it sooner. By default, --health gets 10s, and only a newer release stops the others.")
+                    "Stop a command of --check, --exec or --health after this long, and count it as failed. Nothing stops it sooner. By default, --health gets 10s, only a newer release stops --check, and nothing stops --exec.")
     @Nullable
     Duration hookTimeout;
 
