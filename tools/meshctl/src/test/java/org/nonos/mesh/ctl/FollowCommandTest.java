@@ -168,13 +168,19 @@ class FollowCommandTest extends WithFakeZone {
     }
 
     @Test
-    void aJobThatLosesItsHookSaysSo() throws IOException {
+    void aJobLosesItsHookOnlyAfterItWasForgotten() throws IOException {
         serveFolder(1, "a=1");
         done(mesh("follow", LINK, "-o", out().toString(), "--keep", "--exec", "true"));
 
         assertFails(mesh("follow", LINK, "-o", out().toString(), "--keep", "--retry"), 64, "whole command");
-        assertThat(done(mesh("follow", LINK, "-o", out().toString(), "--keep")).err())
-                .contains("loses --exec");
+        JobFolder jobs = new JobFolder(data);
+        String id = jobs.ids().getFirst();
+        assertFails(mesh("follow", LINK, "-o", out().toString(), "--keep"), 64, "has --exec", "service forget " + id);
+        assertThat(jobs.readActive(id).orElseThrow().arguments()).contains("--exec=true");
+
+        done(mesh("service", "forget", id));
+        done(mesh("follow", LINK, "-o", out().toString(), "--keep"));
+        assertThat(jobs.readActive(id).orElseThrow().arguments()).doesNotContain("--exec=true");
     }
 
     @Test

@@ -17,6 +17,7 @@ import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
 import org.nonos.mesh.apps.sharing.zone.store.RowTable;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.rollout.RolloutCodec;
 import org.nonos.mesh.rollout.RolloutFailure;
 import org.nonos.mesh.rollout.RolloutInput;
 import org.nonos.mesh.rollout.RolloutState;
@@ -32,8 +33,12 @@ public final class FollowTable {
     /** The settings can declare this many follows, and commands add none beyond it. */
     static final int MAX_FOLLOWS = 32;
 
-    /** This many stopped follows keep their ledgers of approvals, so that beginning one again does not reopen old releases. */
-    private static final int MAX_ENDED_LEDGERS = 1_024;
+    /** This many stopped follows keep their requirements and approvals, so that beginning one again does not weaken the server. */
+    private static final int MAX_ENDED_FOLLOWS = 1_024;
+
+    private static final RowFormat<List<String>> REQUIREMENT = new RowFormat<>(
+            (names, out) -> RolloutCodec.writeText(String.join(" ", names), out),
+            in -> List.of(RolloutCodec.readText(in).split(" ")));
 
     public static final String DORMANT =
             "This node was started for one command and ends with it, so it runs no follows; start it with mesh up.";
@@ -55,6 +60,7 @@ public final class FollowTable {
     private final Map<LabelName, FollowLoops<NodeFollow>> follows = new ConcurrentHashMap<>();
     private final FollowParts parts;
     private final FollowClaims claims;
+    private final RowTable<List<String>> earlierRequirements;
     private final boolean dormant;
     private volatile boolean running;
 
@@ -75,18 +81,19 @@ public final class FollowTable {
                 new AtomicReference<>(() -> {}),
                 settings.metered());
         this.claims = new FollowClaims(host);
+        this.earlierRequirements = tables.openConcealed("follow-requirements", REQUIREMENT);
         this.dormant = settings.forOneCommand();
         if (settings.restored()) {
             rows.keys().forEach(key -> parts.restored().put(key, true));
         }
         if (!dormant) {
-            settings.declared().forEach(spec -> open(changed(rows.get(FollowRow.key(spec.name())), spec, true)));
+            settings.declared().forEach(this::declare);
         }
         for (FollowRow stored : rows.values()
                 .filter(it -> !follows.containsKey(it.spec().name()))
                 .toList()) {
             if (stored.declared() && !dormant) {
-                rows.remove(FollowRow.key(stored.spec().name()));
+                end(stored.spec());
             } else {
                 open(stored);
             }
@@ -112,6 +119,33 @@ public final class FollowTable {
         }
         return before.map(it -> it.under(spec, declared, parts.context().nowMillis()))
                 .orElseGet(() -> new FollowRow(spec, declared, RolloutState.EMPTY));
+    }
+
+    /** An entry without a requirement inherits that of a follow which a command has made, or which has ended. */
+    private void declare(FollowSpec entry) {
+        Bytes32 key = FollowRow.key(entry.name());
+        Optional<FollowRow> stored = parts.rows().get(key);
+        if (entry.terms().required().isEmpty()) {
+            stored.filter(it -> !it.declared()).ifPresent(it -> keepRequirement(it.spec()));
+        } else {
+            earlierRequirements.remove(key);
+        }
+        open(changed(stored, earlierRequirements.get(key).map(entry::requiring).orElse(entry), true));
+    }
+
+    private void end(FollowSpec spec) {
+        keepRequirement(spec);
+        parts.rows().remove(FollowRow.key(spec.name()));
+    }
+
+    /** Stores the requirement for the next follow of that name. */
+    private void keepRequirement(FollowSpec spec) {
+        Bytes32 key = FollowRow.key(spec.name());
+        if (spec.terms().required().isEmpty()) {
+            earlierRequirements.remove(key);
+        } else {
+            earlierRequirements.put(key, spec.terms().required());
+        }
     }
 
     private FollowLoops<NodeFollow> open(FollowRow row) {
@@ -142,11 +176,13 @@ public final class FollowTable {
                     .filter(it -> !keys.contains(it))
                     .toList()
                     .forEach(parts.restored()::remove);
-            parts.ledgers().keys().stream()
-                    .filter(it -> !keys.contains(it))
-                    .skip(MAX_ENDED_LEDGERS)
-                    .toList()
-                    .forEach(parts.ledgers()::remove);
+            for (RowTable<?> table : List.of(parts.ledgers(), earlierRequirements)) {
+                table.keys().stream()
+                        .filter(it -> !keys.contains(it))
+                        .skip(MAX_ENDED_FOLLOWS)
+                        .toList()
+                        .forEach(table::remove);
+            }
         } catch (RolloutFailure | ZoneFailure _) {
             // The next sweep tries again.
         }
@@ -185,7 +221,7 @@ public final class FollowTable {
      * takes new options even while its label has expired, and keeps its link unless they have another.
      *
      * @param dropRequirement whether a follow that requires a proof is to stop doing so; otherwise it keeps its requirement unless
-     *     the new options have another
+     *     the new options have another, even if it was stopped in between
      */
     public FollowStatus put(FollowSpec asked, boolean dropRequirement) {
         requireChangeable(asked.name());
@@ -233,9 +269,10 @@ public final class FollowTable {
         }
         before.ifPresent(FollowLoops::close);
         Optional<FollowRow> old = before.map(it -> it.follow().row());
-        FollowSpec spec = old.filter(
-                        _ -> !dropRequirement && asked.terms().required().isEmpty())
-                .map(it -> asked.requiring(it.spec().terms().required()))
+        FollowSpec spec = old.map(it -> it.spec().terms().required())
+                .or(() -> earlierRequirements.get(FollowRow.key(asked.name())))
+                .filter(_ -> !dropRequirement && asked.terms().required().isEmpty())
+                .map(asked::requiring)
                 .orElse(asked);
         FollowRow row = changed(old, spec, false);
         write(
@@ -274,9 +311,7 @@ public final class FollowTable {
         requireUndeclared(name);
         FollowLoops<NodeFollow> loops = require(name);
         loops.close();
-        write(
-                () -> parts.rows().remove(FollowRow.key(name)),
-                Optional.of(loops.follow().row()));
+        write(() -> end(loops.follow().spec()), Optional.of(loops.follow().row()));
         follows.remove(name);
         parts.host().withdraw(name);
         sweep();

@@ -443,6 +443,54 @@ class RolloutTest {
         assertThat(host.log).contains("stable.shop no longer requires a proof");
     }
 
+    @Test
+    void aRequirementOutlivesAStopOfItsFollow() {
+        restart();
+        put("seed stable.shop require=" + KEY, false);
+        table.remove(spec.name());
+        restart();
+
+        put("start stable.shop", false);
+        round();
+        assertThat(follow.spec().terms().required()).containsExactly(KEY);
+        assertThat(host.served).isEmpty();
+
+        table.remove(spec.name());
+        put("start stable.shop", true);
+        table.remove(spec.name());
+        put("start stable.shop", false);
+        round();
+        assertServes(ONE, CURRENT);
+    }
+
+    @Test
+    void anEntryInheritsTheRequirementOfACommandUntilItNamesItsOwn() {
+        restart();
+        put("start stable.shop require=" + KEY, false);
+
+        for (int start = 0; start < 2; start++) {
+            boot("");
+            round();
+            assertThat(follow.spec().terms().required()).containsExactly(KEY);
+        }
+
+        boot("require=" + KEY);
+        round();
+        boot("");
+        assertThat(follow.spec().terms().required()).isEmpty();
+    }
+
+    @Test
+    void aCommandKeepsTheRequirementOfAFollowThatTheSettingsNoLongerDeclare() {
+        boot("require=" + KEY);
+        round();
+        restart();
+
+        put("start stable.shop", false);
+
+        assertThat(follow.spec().terms().required()).containsExactly(KEY);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"start", "seed"})
     void aMistypedRequirementSuspendsTheGoodVersionWithoutForgettingIt(String action) {

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.ErrorCodes;
@@ -159,13 +158,7 @@ public final class FollowOptions {
                             ExitCode.FAILED,
                             "this node already follows " + name + " with " + other.action()
                                     + "; end that with mesh capsule stop " + name
-                                    + " first. To serve and seed it, use mesh capsule start --follow --listed"
-                                    + other.require().stream()
-                                            .map(" --require "::concat)
-                                            .collect(Collectors.joining())
-                                    + (other.require().isEmpty()
-                                            ? ""
-                                            : ". A follow that has been stopped forgets its requirement"));
+                                    + " first. To serve and seed it, use mesh capsule start --follow --listed");
                 });
         direct.printNotice();
         Answer<FollowJson> answer = client.exchange(FollowApi.put(name, request));

@@ -56,11 +56,11 @@ final class KeepOption {
             throws IOException, InterruptedException {
         JobFolder jobs = new JobFolder(node.data);
         Optional<Job> earlier = jobs.readActive(wanted.id()).filter(_ -> keep);
+        earlier.ifPresent(it -> refuseDroppedOptions(it, wanted));
         Optional<Job> stopped = earlier.map(
                 it -> it.end("A command that was to replace this job has not finished; give it again with --keep."));
         try {
             if (stopped.isPresent()) {
-                warnOfDroppedOptions(earlier.orElseThrow(), wanted);
                 jobs.replace(earlier.orElseThrow(), stopped.get());
                 wanted.awaitFolder();
             }
@@ -104,15 +104,18 @@ final class KeepOption {
         }
     }
 
-    /** A server that loses one of these options by mistake goes on installing releases that nothing checks, starts or reports. */
-    private static void warnOfDroppedOptions(Job earlier, Job wanted) {
+    /** A server that loses one of these options by mistake would go on installing releases that nothing checks, starts or reports. */
+    private static void refuseDroppedOptions(Job earlier, Job wanted) {
         String dropped = Stream.of(
                         "--check", "--exec", "--health", "--rolling", "--hook-timeout", "--delay", "--report")
                 .filter(option -> has(earlier, option) && !has(wanted, option))
                 .collect(Collectors.joining(", "));
         if (!dropped.isEmpty()) {
-            System.err.println("warning: this command replaces the job " + earlier.id() + ", which loses " + dropped
-                    + "; if that is a mistake, give the command again with all of its options");
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "nothing was changed, because the kept job of this folder has " + dropped
+                            + ", which this command lacks. Give the command with all of its options, or first end the job with mesh service forget "
+                            + earlier.id());
         }
     }
 
