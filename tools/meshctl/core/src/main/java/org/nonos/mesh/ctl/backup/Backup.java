@@ -5,6 +5,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,6 +27,7 @@ import org.nonos.mesh.install.ScratchFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.protocol.backup.BackupRules;
+import org.nonos.mesh.protocol.secret.SecretText;
 
 /** A data folder as one {@link Archive}, taken while its node runs or not. */
 public final class Backup {
@@ -157,6 +159,7 @@ public final class Backup {
             }
             Files.writeString(whole.resolve("gateway").resolve(BackupRules.RESTORED), "");
             new JobFolder(whole).holdRestored();
+            replaceTokens(whole.resolve("gateway"));
             List<Path> setAside = setKeysAside(whole).stream()
                     .map(it -> data.resolve(whole.relativize(it)))
                     .toList();
@@ -177,6 +180,17 @@ public final class Backup {
                     ExitCode.FAILED,
                     file + " cannot be restored (" + e.getMessage()
                             + "); check that it is a complete file written by mesh backup");
+        }
+    }
+
+    /** A token in the backup may have leaked, and been replaced since. */
+    private static void replaceTokens(Path gateway) throws IOException {
+        SecureRandom random = new SecureRandom();
+        for (String name : List.of("admin-token", "read-token")) {
+            Path token = gateway.resolve(name);
+            if (Files.exists(token)) {
+                DurableFiles.sync(Files.writeString(token, SecretText.generate(random)));
+            }
         }
     }
 

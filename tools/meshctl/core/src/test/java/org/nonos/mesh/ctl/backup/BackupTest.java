@@ -62,6 +62,19 @@ class BackupTest {
         assertThat(restored(true)).containsExactly("identity.key", "names.db", "services.json");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"gateway/admin-token", "gateway/read-token"})
+    void aRestoreBringsBackNoToken(String name) throws IOException {
+        String leaked = "ab".repeat(32);
+        Files.writeString(data.resolve(name), leaked);
+        Path copy = Files.createDirectory(outside.resolve("copy"));
+        Backup.write(data, outside.resolve("node.zip"), false, _ -> {});
+
+        Backup.restore(outside.resolve("node.zip"), copy, _ -> {});
+
+        assertThat(copy.resolve(name)).content().hasSize(64).isNotEqualTo(leaked);
+    }
+
     @Test
     void rulesThatWereEmptiedAreNotTakenForNone() throws IOException {
         Files.createFile(data.resolve("gateway/backup-rules"));
