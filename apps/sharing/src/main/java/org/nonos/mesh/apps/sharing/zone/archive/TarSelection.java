@@ -86,12 +86,16 @@ public final class TarSelection {
                 && !includeSecrets
                 && CredentialFiles.isSecret(name, CredentialFiles.isPrivateKey(head, head.length));
         SelectionRules rules = rulesIn(prefix);
-        return rules.exclusion(path, rootName + "/" + path, folder)
+        Optional<Exclusion> exclusion = rules.exclusion(path, rootName + "/" + path, folder)
                 .or(() -> secret ? Optional.of(Exclusion.SECRET) : Optional.empty())
                 .or(() ->
                         !includeSecrets && gitIgnoresIn(prefix).withholds(name, folder) && !rules.asksFor(path, folder)
                                 ? Optional.of(Exclusion.GIT_IGNORED)
                                 : Optional.empty());
+        if (exclusion.isEmpty()) {
+            UploadedDatabases.requireWhole(path, head, rootName.isEmpty() && prefix.isEmpty());
+        }
+        return exclusion;
     }
 
     private GitIgnores gitIgnoresIn(String prefix) {

@@ -1,6 +1,6 @@
 package org.nonos.mesh.apps.sharing.zone.archive;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,7 +28,7 @@ class TarSelectionTest {
                 TarArchiveEntry entry = new TarArchiveEntry(parts[0]);
                 entry.setSize(parts[1].length());
                 tar.putArchiveEntry(entry);
-                tar.write(parts[1].getBytes(UTF_8));
+                tar.write(parts[1].getBytes(ISO_8859_1));
                 tar.closeArchiveEntry();
             }
         }
@@ -50,6 +50,22 @@ class TarSelectionTest {
                         "a/passphrase"))
                 .containsOnlyKeys(".ENV", ".aws/credentials", "notes", "a/passphrase");
         assertThat(leftOut(".ssh", false, "work", "work.pub")).isEqualTo(Map.of("work", Exclusion.SECRET));
+    }
+
+    @Test
+    void aDatabaseWhoseChangesMayLieInAJournalIsRefused() throws IOException {
+        String inWalMode = "crm.db=SQLite format 3\0\20\0\2\2";
+        String log = "crm.db-wal=\67\177\6\202";
+
+        assertThatThrownBy(() -> leftOut("", false, inWalMode)).hasMessageContaining("Choose its whole folder");
+        assertThatThrownBy(() -> leftOut("crm", false, inWalMode, log)).hasMessageContaining("is in use");
+        assertThatThrownBy(() -> leftOut("crm", false, "a.db-journal=\331\325\5\371\40\241\143\327"))
+                .hasMessageContaining("is in use");
+        assertThat(leftOut("crm", false, inWalMode, "crm.db-wal", "travel-journal=Monday"))
+                .isEmpty();
+        assertThat(leftOut("", false, "old.db=SQLite format 3\0\20\0\1\1")).isEmpty();
+        assertThat(leftOut("crm", false, ".meshignore=crm.db*", inWalMode, log))
+                .containsOnlyKeys("crm.db", "crm.db-wal");
     }
 
     @Test
