@@ -89,8 +89,12 @@ final class PrivateEntries {
     }
 
     private static GitIgnores.Patterns patternsOf(Path folder) {
-        return read(
-                read(GitIgnores.Patterns.NONE, folder.resolve(".git/info/exclude")), folder.resolve(GitIgnores.FILE));
+        GitIgnores.Patterns global = Optional.of(folder)
+                .filter(PrivateEntries::isTop)
+                .flatMap(GlobalIgnoreFile::of)
+                .map(it -> read(GitIgnores.Patterns.NONE, it))
+                .orElse(GitIgnores.Patterns.NONE);
+        return read(read(global, folder.resolve(".git/info/exclude")), folder.resolve(GitIgnores.FILE));
     }
 
     /** A file that cannot be read is an error, since it may protect something. */

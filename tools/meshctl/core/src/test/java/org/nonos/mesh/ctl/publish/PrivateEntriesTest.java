@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.platform.file.UnixModes;
+import org.nonos.mesh.platform.process.Programs;
 
 class PrivateEntriesTest {
     private static final PackingRules USUAL = new PackingRules(List.of(), false);
@@ -71,6 +73,20 @@ class PrivateEntriesTest {
                             "a/.svn/");
         }
         assertThat(omitted("", USUAL, FolderSelection.Use.LOCAL)).containsOnlyKeys(".hg/", "a/.svn/");
+    }
+
+    @Test
+    @Tag("slow")
+    void thePatternsThatGitAppliesToAllRepositoriesCountLast() throws Exception {
+        Path global = Files.writeString(repo.resolveSibling("ignore"), "*.tfvars");
+        Files.delete(repo.resolve(".git/HEAD"));
+        Programs git = Programs::execute;
+        git.require("git", "init", repo.toString());
+        git.require("git", "-C", repo.toString(), "config", "core.excludesFile", global.toString());
+        write(".gitignore", "!demo.tfvars");
+        create("app/prod.tfvars", "app/demo.tfvars");
+
+        assertThat(omitted("app")).containsOnlyKeys("prod.tfvars");
     }
 
     @Test
