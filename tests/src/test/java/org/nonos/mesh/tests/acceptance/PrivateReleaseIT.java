@@ -63,6 +63,9 @@ class PrivateReleaseIT {
                 .matches(it -> it.patchBytes() > 0, "used a patch");
         assertThat(stranger.mesh("capsule", "fetch", second, "--wait", 1).refused())
                 .contains("private release");
+        assertThat(seed.mesh("receipt", "prove", "--capsule", second, "--kind", "seeded", "--named")
+                        .refused())
+                .contains("would show its id");
         assertThat(knownTo(stranger)).doesNotContain(first.id(), second);
         assertThat(stranger.client().list(CapsuleApi.patches()))
                 .noneMatch(it -> it.version().equals(second));

@@ -48,7 +48,7 @@ public final class ReceiptHandler {
                 .orElseThrow(() -> Status.INVALID_ARGUMENT
                         .withDescription("A receipt's kind must be executed, host-run, published, relayed or seeded.")
                         .asRuntimeException());
-        CapsuleInfo capsule = core.request(ask -> new StateInput.AskCapsule(capsuleId, ask));
+        CapsuleInfo capsule = requirePublic(capsuleId);
         long uploadedBytes = core.<Long>ask(ask -> new StateInput.AskUploaded(capsuleId, ask));
         new OwnDeeds(self, capsule, uploadedBytes).objectionTo(kind).ifPresent(objection -> {
             throw LayerRefusal.conflict(LayerRefusal.NOT_DONE, objection);
@@ -81,14 +81,14 @@ public final class ReceiptHandler {
                 evidence.isPresent() ? Naming.NAMED : naming));
     }
 
-    private void requirePublic(Bytes32 capsuleId) {
-        if (core.<CapsuleInfo>request(ask -> new StateInput.AskCapsule(capsuleId, ask))
-                .manifest()
-                .isPrivate()) {
+    private CapsuleInfo requirePublic(Bytes32 capsuleId) {
+        CapsuleInfo capsule = core.request(ask -> new StateInput.AskCapsule(capsuleId, ask));
+        if (capsule.manifest().isPrivate()) {
             throw LayerRefusal.conflict(
                     LayerRefusal.CAPSULE_PRIVATE,
                     "The capsule is a private release, and a receipt would show its id to all nodes.");
         }
+        return capsule;
     }
 
     private MadeReceipt make(Supplier<Optional<ReceiptFacts>> issue) {
