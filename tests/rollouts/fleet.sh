@@ -37,6 +37,31 @@ site_shows() {
   [ "$(curl -sf --noproxy '*' --max-time 60 "$url")" = "$1" ]
 }
 
+# publish_many COUNT publishes that many small capsules from the publisher's node.
+publish_many() {
+  many=$1
+  api $publisher "capsules?name=many-[1-$many]&version=1" --parallel --parallel-max 4 --retry 5 \
+    -H 'Content-Type: application/octet-stream' --data-binary "one of many" | jq -r .capsule.capsuleId | sort >"$folder/many"
+  [ "$(uniq "$folder/many" | wc -l)" = "$many" ] || fail "the publisher has not accepted all $many capsules"
+}
+
+# knows_many NODE succeeds if that node lists every capsule of publish_many.
+knows_many() {
+  local cursor="" page
+  while page=$(api "$1" capsules --get --data limit=200 --data-urlencode "cursor=$cursor"); do
+    jq -r '.items[].capsuleId' <<<"$page"
+    cursor=$(jq -r '.nextCursor // empty' <<<"$page")
+    [ -n "$cursor" ] || break
+  done | sort | comm -13 - "$folder/many" | cmp -s - /dev/null
+}
+
+# expect_many READER waits until all nodes list those capsules, and has the reader fetch one of them.
+expect_many() {
+  local node
+  for node in $(seq ${#processes[@]}); do until_true 900 "node $node lists all $many capsules" knows_many "$node"; done
+  [ "$(api "$1" "capsules/$(shuf -n 1 "$folder/many")/content?fetch=true" --retry 5)" = "one of many" ] || fail "a capsule has lost its content"
+}
+
 # save_fixture NODE ZIP INSTALLATION packs a stopped node's data folder, which must not name the folder in which that release is installed.
 # Kept jobs, the start options and the record of a folder's disk are left out, because they contain paths of this machine.
 save_fixture() (
