@@ -38,7 +38,7 @@ public final class HeaderOptions {
     @Option(
             names = "--data-shards",
             paramLabel = "N",
-            description = "The number of data shards that each chunk is split into. Use 4 (the default) for"
+            description = "The number of data shards in each group of chunks. Use 4 (the default) for"
                     + " downloads over three circuits, or 6 for four circuits. Two parity shards are always added.")
     @Nullable
     Integer dataShards;

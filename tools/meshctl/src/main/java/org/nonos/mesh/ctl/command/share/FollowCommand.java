@@ -159,7 +159,7 @@ public final class FollowCommand implements Callable<Integer> {
                     ExitCode.USAGE, "--rolling waits for the other servers, so it does not go with --once");
         }
         if (updates.listed && !job.supervised && typedOutput == null) {
-            System.err.println("note: with --listed, every node of the mesh can see which releases this node has"
+            System.err.println("note: with --listed, whoever can read a release can see that this node has it"
                     + (Boolean.TRUE.equals(direct.chosen)
                             ? ". With --direct, each source also sees its IP address, and the network sees who talks to whom"
                             : ""));
