@@ -40,7 +40,7 @@ site_shows() {
 # publish_many COUNT publishes that many small capsules from the publisher's node.
 publish_many() {
   many=$1
-  api $publisher "capsules?name=many-[1-$many]&version=1" --parallel --parallel-max 4 --retry 5 \
+  api $publisher "capsules?name=many-[1-$many]&version=1" --no-progress-meter --parallel --parallel-max 4 --retry 5 \
     -H 'Content-Type: application/octet-stream' --data-binary "one of many" | jq -r .capsule.capsuleId | sort >"$folder/many"
   [ "$(uniq "$folder/many" | wc -l)" = "$many" ] || fail "the publisher has not accepted all $many capsules"
 }

@@ -10,9 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.Visibility;
 import org.nonos.mesh.admin.event.EventApi;
 import org.nonos.mesh.admin.follow.FollowApi;
 import org.nonos.mesh.admin.follow.FollowJson;
@@ -20,48 +23,93 @@ import org.nonos.mesh.admin.rollout.RolloutApi;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Starts four nodes on the data folders of 0.6.0 that {@code tests/rollouts/upgrade-open} wrote. They form an open mesh, and run the
+ * Starts four nodes on the data folders of a release, which {@code tests/rollouts/upgrade-open} wrote. They form an open mesh, and run the
  * approved release 2, which came as a patch. The label, the share and the approvals may have expired by now.
  */
 class OldOpenMeshIT {
     private static final List<String> ROLES = List.of("publisher", "seed", "site", "folder");
     private static final String LABEL = "stable.shop";
-    private static final String FIRST = "3e8a116b5eb4ec6c474e06c23f2e53a10fd550fc9526c498962248479117397e";
-    private static final String SECOND = "690eaedb5bf74a115f02bc8af8613552f9a0d5452327d15a0e2e565b91baf220";
-    private static final String PATCH = "1f1c5f4a10afb07ad0b11b15492d3e3f9d4e1ffd0f5bf7548cbf4c1eb47f9e05";
-    private static final String LETTER = "9ecc0b9188b225b9e0bc500d81526e287baad3cc0e856b67cd412d5702c3edf2";
-    private static final String PUBLISHER = "erkvyj4cnfbmqifviowb3euqxljgveiq2agmek5ekl6qnxebqyazjjyb.mesh";
 
-    @Test
-    void theNodesKeepAllThatTheyHad(@TempDir Path work) throws IOException {
+    /** Holds the ids that one run of that script has made. */
+    private record Written(
+            String release,
+            String publisher,
+            String first,
+            String second,
+            String patch,
+            String letter,
+            String policy,
+            String token,
+            String ticket,
+            Visibility visibility) {
+
+        @Override
+        public String toString() {
+            return release;
+        }
+    }
+
+    private static Stream<Written> releases() {
+        return Stream.of(
+                new Written(
+                        "0.6.0",
+                        "erkvyj4cnfbmqifviowb3euqxljgveiq2agmek5ekl6qnxebqyazjjyb.mesh",
+                        "3e8a116b5eb4ec6c474e06c23f2e53a10fd550fc9526c498962248479117397e",
+                        "690eaedb5bf74a115f02bc8af8613552f9a0d5452327d15a0e2e565b91baf220",
+                        "1f1c5f4a10afb07ad0b11b15492d3e3f9d4e1ffd0f5bf7548cbf4c1eb47f9e05",
+                        "9ecc0b9188b225b9e0bc500d81526e287baad3cc0e856b67cd412d5702c3edf2",
+                        "approved:1a752cde",
+                        "44887b5b8a44",
+                        "6b536ffcd72bf1be",
+                        Visibility.PUBLIC),
+                new Written(
+                        "0.7.0",
+                        "5wnaawjx4g3hwzpw24plhrvf4p3kznbjcg3o6b22owt3zr7hnmpkbdib.mesh",
+                        "36493767330067d2a1de891d1128009a39deef10ab290210fb95cab995477dae",
+                        "24e4a7986ec93f9ed6d59bafdd5d92b64d43c0c2203dd91f6513abd832cd39d0",
+                        "0635aeb73a83124454bb215c214db73679e263c86972647a0e4f1f696a03369e",
+                        "c7931bd03560554b902c51f4adb2a8561540670b9ecb0f31fea1094c06ea76ed",
+                        "approved:5b91b08f",
+                        "bbe8f8010083",
+                        "69c5c8b3c62ed72e",
+                        Visibility.PRIVATE));
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void theNodesKeepAllThatTheyHad(Written old, @TempDir Path work) throws IOException {
         try (TestMesh mesh = OldZonesIT.fixtureMesh(ROLES.size(), work)
                 .beforeStart(it -> it.nodes()
                         .forEach(node -> OldDataIT.unpack(
-                                "/data/open-0.6.0-" + ROLES.get(node.number() - 1) + ".zip", node.folder())))
+                                "/data/open-" + old.release() + "-" + ROLES.get(node.number() - 1) + ".zip",
+                                node.folder())))
                 .start()) {
             mesh.awaitLinked();
             TestNode publisher = mesh.node(1);
             publisher.mesh("zone", "renew", "shop").done();
             publisher.mesh("zone", "renew", "notes").done();
 
-            assertPublisherKeepsItsReleases(publisher, work);
-            assertOperatorsKeepTheirDecisions(publisher, mesh.node(2), mesh.node(3));
-            assertFollowersKeepTheirRelease(mesh.node(2), mesh.node(3));
-            assertFolderKeepsItsRelease(mesh.node(4));
+            assertPublisherKeepsItsReleases(old, publisher, work);
+            assertOperatorsKeepTheirDecisions(old, publisher, mesh.node(2), mesh.node(3));
+            assertFollowersKeepTheirRelease(old, mesh.node(2), mesh.node(3));
+            assertFolderKeepsItsRelease(old, mesh.node(4));
             mesh.node(3).mesh("get", "alice", "-o", work.resolve("notes")).done();
             assertThat(work.resolve("notes/today")).hasContent("before the upgrade");
         }
     }
 
-    private static void assertPublisherKeepsItsReleases(TestNode publisher, Path work) throws IOException {
-        assertThat(TestMesh.address(publisher)).isEqualTo(PUBLISHER);
+    private static void assertPublisherKeepsItsReleases(Written old, TestNode publisher, Path work) throws IOException {
+        assertThat(TestMesh.address(publisher)).isEqualTo(old.publisher());
         assertThat(publisher.client().send(RolloutApi.history(LABEL)).revisions())
                 .extracting("capsuleId", "version", "held", "outcome")
-                .containsExactlyInAnyOrder(tuple(FIRST, "1", true, "complete"), tuple(SECOND, "2", true, "complete"));
-        assertThat(publisher.client().send(CapsuleApi.show(PATCH)))
+                .containsExactlyInAnyOrder(
+                        tuple(old.first(), "1", true, "complete"), tuple(old.second(), "2", true, "complete"));
+        assertThat(publisher.client().send(CapsuleApi.show(old.second())).visibility())
+                .isEqualTo(old.visibility());
+        assertThat(publisher.client().send(CapsuleApi.show(old.patch())))
                 .extracting("name", "version", "held")
-                .containsExactly("patch-" + FIRST, SECOND, true);
-        assertThat(TestMesh.content(publisher, LETTER)).asString(UTF_8).isEqualTo("before the upgrade\n");
+                .containsExactly("patch-" + old.first(), old.second(), true);
+        assertThat(TestMesh.content(publisher, old.letter())).asString(UTF_8).isEqualTo("before the upgrade\n");
         Path unapproved = Files.writeString(work.resolve("index.html"), "version 3");
         assertThat(publisher
                         .mesh("capsule", "publish", unapproved, "--as", LABEL)
@@ -69,26 +117,27 @@ class OldOpenMeshIT {
                 .contains("approvals");
     }
 
-    private static void assertOperatorsKeepTheirDecisions(TestNode publisher, TestNode seed, TestNode site) {
+    private static void assertOperatorsKeepTheirDecisions(
+            Written old, TestNode publisher, TestNode seed, TestNode site) {
         assertThat(publisher.mesh("peers", "bans").done()).contains("3wo5zbun");
-        assertThat(publisher.mesh("rollout", "token", "list").done()).contains("44887b5b8a44");
+        assertThat(publisher.mesh("rollout", "token", "list").done()).contains(old.token());
         assertThat(seed.mesh("deny", "--list").done()).contains("capsule:e4fd8f5c");
-        assertThat(seed.mesh("mirror", "list").done()).contains("6b536ffcd72bf1be");
+        assertThat(seed.mesh("mirror", "list").done()).contains(old.ticket());
         for (TestNode node : List.of(publisher, site)) {
             assertThat(node.client().list(EventApi.operatorEvents()))
                     .extracting("issuer", "text", "attributes")
-                    .containsExactly(tuple(PUBLISHER, "Maintenance at noon", Map.of("room", "7")));
+                    .containsExactly(tuple(old.publisher(), "Maintenance at noon", Map.of("room", "7")));
         }
     }
 
-    private static void assertFollowersKeepTheirRelease(TestNode seed, TestNode site) {
+    private static void assertFollowersKeepTheirRelease(Written old, TestNode seed, TestNode site) {
         for (TestNode follower : List.of(seed, site)) {
             await().atMost(TestMesh.LIMIT).untilAsserted(() -> {
                 FollowJson follow = follower.client().send(FollowApi.show(LABEL));
                 assertThat(follow)
                         .extracting("running.capsuleId", "previous.capsuleId")
-                        .containsExactly(SECOND, FIRST);
-                assertThat(follow.require()).singleElement().asString().startsWith("approved:1a752cde");
+                        .containsExactly(old.second(), old.first());
+                assertThat(follow.require()).singleElement().asString().startsWith(old.policy());
             });
         }
         SiteVisitor visitor = new SiteVisitor(site);
@@ -97,10 +146,10 @@ class OldOpenMeshIT {
                         .isEqualTo("version 2"));
     }
 
-    private static void assertFolderKeepsItsRelease(TestNode node) throws IOException {
+    private static void assertFolderKeepsItsRelease(Written old, TestNode node) throws IOException {
         // A ZIP file holds a copy of the release in the place of the link.
         Path app = node.folder().resolve("app");
-        Path release = Path.of("app.releases/2-690eaedb");
+        Path release = Path.of("app.releases/2-" + old.second().substring(0, 8));
         FileSystemUtils.deleteRecursively(app);
         Files.createSymbolicLink(app, release);
 
