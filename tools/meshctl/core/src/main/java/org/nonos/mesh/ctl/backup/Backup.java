@@ -57,7 +57,8 @@ public final class Backup {
         if (!Files.isReadable(data.resolve(KEY))) {
             throw new CtlFailure(
                     ExitCode.CONFIG,
-                    data + " holds no identity that this user may read; name the node's folder with --data");
+                    data + " holds no identity that this user may read; name the node's folder with --data,"
+                            + " or for the system service run this command with sudo -u sovereign-mesh");
         }
         Path beside = file.toAbsolutePath().resolveSibling(".").toRealPath();
         if (beside.startsWith(data.toRealPath())) {

@@ -42,7 +42,7 @@ public final class NodeFolder {
     }
 
     private static String inItsWay(Path data, IOException e) {
-        Path there = data;
+        Path there = data.toAbsolutePath();
         while (there != null && !Files.exists(there)) {
             there = there.getParent();
         }
