@@ -44,7 +44,7 @@ public record StateProperties(
     }
 
     /**
-     * With a quota or a floor, the copies that the operator has fetched are evicted for new content too.
+     * With a quota, the copies that the operator has fetched are evicted for new content too.
      *
      * @param quotaBytes for the content of all capsules; 0: none
      * @param freeFloorBytes of the disk that capsules leave free; 0 means a fiftieth of the disk, but at most 1 GiB
@@ -72,13 +72,13 @@ public record StateProperties(
             return diskBytes > 0 ? Math.min(MAX_DEFAULT_CACHE_BYTES, diskBytes / 10) : MAX_DEFAULT_CACHE_BYTES;
         }
 
-        /** The default floor only refuses new content. Unlike one that the operator has set, it evicts none of her copies. */
         long floorBytes(long diskBytes) {
             return freeFloorBytes > 0 ? freeFloorBytes : Math.min(MAX_DEFAULT_FLOOR_BYTES, diskBytes / 50);
         }
 
+        /** A floor only refuses new content, because the Debian package sets one without the operator's doing. */
         boolean evicts() {
-            return quotaBytes + freeFloorBytes > 0;
+            return quotaBytes > 0;
         }
     }
 

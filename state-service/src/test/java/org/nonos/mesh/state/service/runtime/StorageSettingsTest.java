@@ -15,4 +15,12 @@ class StorageSettingsTest {
         assertThat(new StateProperties.StorageSettings(0, 5, 0).floorBytes(1L << 40))
                 .isEqualTo(5);
     }
+
+    @Test
+    void onlyAQuotaEvictsTheOperatorsCopies() {
+        assertThat(new StateProperties.StorageSettings(0, 1_000_000_000, 0).evicts())
+                .isFalse();
+        assertThat(new StateProperties.StorageSettings(1_000_000_000, 0, 0).evicts())
+                .isTrue();
+    }
 }
