@@ -8346,7 +8346,7 @@ components:
         total:
           type: integer
           format: int32
-          description: The number of items on all pages together.
+          description: The number of items on all pages together. It ignores the filters.
       required:
       - items
       - total
@@ -9638,7 +9638,7 @@ components:
           description: The prover's slot that the receipt uses, or empty if the prover is named.
         anchor:
           type: string
-          description: The hash with which the prover closed its last proof cycle, unless that would name an anonymous prover.
+          description: The hash with which the prover closed its last proof cycle, or zeros if that would name an anonymous prover.
         evidenceId:
           type: string
           description: The capsule that a host run names as evidence, or empty. Only `GET /receipts/{id}/evidence` checks it.
@@ -9647,12 +9647,12 @@ components:
           description: The receipt's bytes as hexadecimal digits.
         proves:
           type: array
-          description: Sentences that say what the receipt proves. In a list of receipts there are none.
+          description: Sentences that say what the receipt proves. There are none in a list of receipts, or in the answer to a publish.
           items:
             type: string
         doesNotProve:
           type: array
-          description: Sentences that say what the receipt does not prove. In a list of receipts there are none.
+          description: Sentences that say what the receipt does not prove. There are none in a list of receipts, or in the answer to a publish.
           items:
             type: string
       required:
@@ -10880,7 +10880,7 @@ components:
           description: When the fetch ended, or null while it runs.
         anonymity:
           type: string
-          description: How well the circuits hide this node. It says "2 of 3 legs" when there are fewer than wanted.
+          description: How well the circuits hide this node. It says "2 of 3 legs" when there are fewer than wanted, and is empty until there is a circuit.
         profile:
           type: string
           description: Whether parity shards are requested only for late or lost chunks, or always.
@@ -11126,7 +11126,7 @@ components:
           description: Whether the receipt is valid.
         reason:
           type: string
-          description: Why it is not valid, or empty.
+          description: A code such as `binding-false` that says why the receipt is not valid, or empty.
         verifyingMillis:
           type: number
           format: double

@@ -33,7 +33,9 @@ final class EndpointCalls extends RequestMappingHandlerAdapter {
                 && !Caller.isOperator(exchange.getRequest())) {
             throw new CallFailure(
                     CallFailure.Kind.FORBIDDEN,
-                    ErrorCodes.READ_ONLY_TOKEN,
+                    Caller.of(exchange.getRequest()).isPresent()
+                            ? ErrorCodes.MANAGER_ONLY_TOKEN
+                            : ErrorCodes.READ_ONLY_TOKEN,
                     "The response contains secrets, so this request needs the token in the file admin-token.");
         }
         ServerHttpRequest request = exchange.getRequest();

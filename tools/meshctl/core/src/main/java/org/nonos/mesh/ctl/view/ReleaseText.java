@@ -68,7 +68,9 @@ public final class ReleaseText {
                 + Sizes.brief(revision.capsuleId())
                 + (revision.version().isEmpty() ? "" : " (" + PeerText.plain(revision.version()) + ")")
                 + ", as revision " + revision.revision()
-                + (Visibility.PUBLIC.equals(revision.visibility()) ? "; that capsule is public" : "");
+                + (Visibility.PUBLIC.equals(revision.visibility())
+                        ? "; every node of the mesh can read that capsule"
+                        : "");
     }
 
     public static Optional<String> failedBefore(LabelMoveJson move) {
