@@ -188,8 +188,11 @@ public final class FollowSyntax {
 
     private Optional<ZoneLink> link(UnaryOperator<String> files) {
         require(!has("link") || !has("link-file"), "give either link or link-file");
-        Optional<ZoneLink> link =
-                one("link").or(() -> one("link-file").map(files)).map(it -> valueOf(ZoneLink.parse(it)));
+        Optional<String> saved = one("link-file").map(files);
+        require(
+                saved.filter(String::isBlank).isEmpty(),
+                "its link-file is empty; write the zone's link into that file, or into the Secret that provides it");
+        Optional<ZoneLink> link = one("link").or(() -> saved).map(it -> valueOf(ZoneLink.parse(it)));
         require(
                 link.map(ZoneLink::path).orElse("").isEmpty(),
                 "the link must lead to the whole zone; leave its path out");

@@ -137,6 +137,12 @@ class FollowSyntaxTest {
     }
 
     @Test
+    void anEmptyLinkFileIsNamedAsTheCause() {
+        assertThatThrownBy(() -> FollowSyntax.list(List.of("start a.b link-file=shop"), _ -> "\n"))
+                .hasMessageContaining("link-file is empty");
+    }
+
+    @Test
     void aRequirementThatIsJoinedToAFolderIsRefused() {
         assertThatThrownBy(
                         () -> FollowSyntax.list(List.of("seed stable.shop folder=/srv/xrequire=approved:1"), it -> it))
