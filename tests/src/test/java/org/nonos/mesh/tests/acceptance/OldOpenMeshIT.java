@@ -41,7 +41,7 @@ class OldOpenMeshIT {
             String policy,
             String token,
             String ticket,
-            Visibility visibility) {
+            String visibility) {
 
         @Override
         public String toString() {
