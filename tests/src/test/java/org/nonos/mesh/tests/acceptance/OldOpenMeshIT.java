@@ -31,7 +31,7 @@ class OldOpenMeshIT {
     private static final String LABEL = "stable.shop";
 
     /** Holds the ids that one run of that script has made. */
-    private record Written(
+    record Written(
             String release,
             String publisher,
             String first,
