@@ -125,12 +125,17 @@ public final class FollowTable {
     private void declare(FollowSpec entry) {
         Bytes32 key = FollowRow.key(entry.name());
         Optional<FollowRow> stored = parts.rows().get(key);
+        Optional<FollowRow> commanded = stored.filter(it -> !it.declared());
         if (entry.terms().required().isEmpty()) {
-            stored.filter(it -> !it.declared()).ifPresent(it -> keepRequirement(it.spec()));
+            commanded.ifPresent(it -> keepRequirement(it.spec()));
         } else {
             earlierRequirements.remove(key);
         }
-        open(changed(stored, earlierRequirements.get(key).map(entry::requiring).orElse(entry), true));
+        FollowSpec spec = earlierRequirements.get(key).map(entry::requiring).orElse(entry);
+        FollowRow row = changed(stored, spec, true);
+        // The next start must not take the command's follow over once more.
+        commanded.ifPresent(_ -> parts.rows().put(key, row));
+        open(row);
     }
 
     private void end(FollowSpec spec) {
