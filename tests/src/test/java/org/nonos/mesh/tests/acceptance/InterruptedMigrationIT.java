@@ -113,6 +113,12 @@ class InterruptedMigrationIT {
         return new MigrationRunner(folder.resolve(DataFormat.FILE), DataFormat.CURRENT).storedFormat();
     }
 
+    /** A folder of the present format needs no step. */
+    private static <T> List<Migration<T>> dueIn(Path folder, List<Migration<T>> steps) throws IOException {
+        int stored = formatOf(folder);
+        return steps.stream().filter(it -> it.format() > stored).toList();
+    }
+
     private static IdentityKey openGateway(Path folder, List<Migration<GatewayData>> steps) {
         try (IdentityCustody custody = IdentityCustody.open(folder, null, new SecureRandom(), steps)) {
             return custody.key();
@@ -126,7 +132,7 @@ class InterruptedMigrationIT {
         IdentityKey key = openGateway(undisturbed, gatewaySteps);
         Path folder = unpacked(fixture, "interrupted").resolve("gateway");
 
-        for (Migration<GatewayData> step : gatewaySteps) {
+        for (Migration<GatewayData> step : dueIn(folder, gatewaySteps)) {
             assertThrows(Killed.class, () -> openGateway(folder, killedAt(step, false, gatewaySteps)));
             Map<Path, byte[]> before = files(folder);
             assertThrows(Killed.class, () -> openGateway(folder, killedAt(step, true, gatewaySteps)));
@@ -200,7 +206,7 @@ class InterruptedMigrationIT {
         List<Migration<Store>> steps = TrustMigrations.STEPS;
         Path folder = unpacked(fixture, "interrupted").resolve("trust");
 
-        for (Migration<Store> step : steps) {
+        for (Migration<Store> step : dueIn(folder, steps)) {
             assertThrows(Killed.class, () -> trustRows(folder, killedAt(step, false, steps)));
             assertThrows(Killed.class, () -> trustRows(folder, killedAt(step, true, steps)));
             assertThat(formatOf(folder)).isBetween(5, step.format() - 1);
