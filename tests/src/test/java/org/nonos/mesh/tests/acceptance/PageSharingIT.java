@@ -283,7 +283,7 @@ class PageSharingIT {
         user.press("#my-shares", "Withdraw <em>site");
         user.press("dialog", "Withdraw");
         user.sees("#my-shares", "Nothing is shared");
-        PageIT.shows(browser, "localStorage.length", "0");
+        PageIT.shows(browser, "Object.keys(localStorage).join()", "key /");
         await("the withdrawal has spread")
                 .atMost(TestMesh.LIMIT)
                 .untilAsserted(() -> assertThatThrownBy(() -> friend.client().send(ReadApi.open(link, false, false)))
