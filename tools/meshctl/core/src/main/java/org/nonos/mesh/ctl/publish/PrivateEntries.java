@@ -89,11 +89,9 @@ final class PrivateEntries {
     }
 
     private static GitIgnores.Patterns patternsOf(Path folder) {
-        GitIgnores.Patterns global = Optional.of(folder)
-                .filter(PrivateEntries::isTop)
-                .flatMap(GlobalIgnoreFile::of)
-                .map(it -> read(GitIgnores.Patterns.NONE, it))
-                .orElse(GitIgnores.Patterns.NONE);
+        GitIgnores.Patterns global = isTop(folder)
+                ? read(GitIgnores.Patterns.NONE, GlobalIgnoreFile.OF_USER.in(folder))
+                : GitIgnores.Patterns.NONE;
         return read(read(global, folder.resolve(".git/info/exclude")), folder.resolve(GitIgnores.FILE));
     }
 
