@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.platform.file.DiskProbe;
 import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.FileSync;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.UnixGroups;
 import org.nonos.mesh.platform.file.UnixModes;
@@ -108,15 +111,17 @@ public final class Destination {
         return folder;
     }
 
-    /** Moves a complete file or folder into place. */
+    /** Moves a complete file or folder into place. Afterwards, it survives a power failure. */
     public void commit(Staging staging, Path complete) throws IOException {
         requireFree();
         requireMergeable(staging, complete, path);
-        if (!folder) {
-            DurableFiles.sync(complete);
+        try (Stream<Path> tree = Files.walk(complete)) {
+            FileSync.all(tree.toList());
         }
         staging.endDownload();
-        merge(complete, path, UnixModes.of(complete));
+        Set<Path> changedFolders = new HashSet<>();
+        merge(complete, path, UnixModes.of(complete), changedFolders);
+        FileSync.all(changedFolders);
     }
 
     private void requireFree() throws IOException {
@@ -151,14 +156,15 @@ public final class Destination {
     }
 
     /** @param usual the mode of a downloaded folder that is not private */
-    private void merge(Path from, Path to, int usual) throws IOException {
+    private void merge(Path from, Path to, int usual, Set<Path> changedFolders) throws IOException {
+        changedFolders.add(FileTrees.isRealFolder(to) ? to : Objects.requireNonNull(to.getParent()));
         if (FileTrees.isRealFolder(to)) {
             int mode = UnixModes.of(from);
             if (mode != usual) {
                 FileModes.narrow(to, mode);
             }
             for (Path child : children(from)) {
-                merge(child, to.resolve(child.getFileName()), usual);
+                merge(child, to.resolve(child.getFileName()), usual, changedFolders);
             }
         } else if (force && FileTrees.isRealFolder(from)) {
             moveIn(from, to, StandardCopyOption.REPLACE_EXISTING);
