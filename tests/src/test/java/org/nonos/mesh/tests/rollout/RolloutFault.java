@@ -81,7 +81,8 @@ record RolloutFault(String effect, String complaint, Mutation mutation) {
                 new RolloutFault(
                         "a repeated command drops a site's requirement",
                         "meets the requirement",
-                        new Mutation(RELEASES + "follow/FollowTable", "_ -> !dropRequirement &&", "_ -> false &&")),
+                        new Mutation(
+                                RELEASES + "follow/EarlierRequirements", "_ -> !dropRequirement &&", "_ -> false &&")),
                 new RolloutFault(
                         "a repeated command drops a folder's requirement",
                         "meets the requirement",

@@ -17,7 +17,6 @@ import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
 import org.nonos.mesh.apps.sharing.zone.store.RowTable;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.rollout.RolloutCodec;
 import org.nonos.mesh.rollout.RolloutFailure;
 import org.nonos.mesh.rollout.RolloutInput;
 import org.nonos.mesh.rollout.RolloutState;
@@ -35,10 +34,6 @@ public final class FollowTable {
 
     /** This many stopped follows keep their requirements and approvals, so that beginning one again does not weaken the server. */
     private static final int MAX_ENDED_FOLLOWS = 1_024;
-
-    private static final RowFormat<List<String>> REQUIREMENT = new RowFormat<>(
-            (names, out) -> RolloutCodec.writeText(String.join(" ", names), out),
-            in -> List.of(RolloutCodec.readText(in).split(" ")));
 
     public static final String DORMANT =
             "This node was started for one command and ends with it, so it runs no follows; start it with mesh up.";
@@ -60,7 +55,7 @@ public final class FollowTable {
     private final Map<LabelName, FollowLoops<NodeFollow>> follows = new ConcurrentHashMap<>();
     private final FollowParts parts;
     private final FollowClaims claims;
-    private final RowTable<List<String>> earlierRequirements;
+    private final EarlierRequirements earlierRequirements;
     private final boolean dormant;
     private volatile boolean running;
 
@@ -81,7 +76,8 @@ public final class FollowTable {
                 new AtomicReference<>(() -> {}),
                 settings.metered());
         this.claims = new FollowClaims(host);
-        this.earlierRequirements = tables.openConcealed("follow-requirements", REQUIREMENT);
+        this.earlierRequirements =
+                new EarlierRequirements(tables.openConcealed("follow-requirements", EarlierRequirements.FORMAT));
         this.dormant = settings.forOneCommand();
         if (settings.restored()) {
             rows.keys().forEach(key -> parts.restored().put(key, true));
@@ -121,17 +117,11 @@ public final class FollowTable {
                 .orElseGet(() -> new FollowRow(spec, declared, RolloutState.EMPTY));
     }
 
-    /** An entry without a requirement inherits that of a follow which a command has made, or which has ended. */
     private void declare(FollowSpec entry) {
         Bytes32 key = FollowRow.key(entry.name());
         Optional<FollowRow> stored = parts.rows().get(key);
         Optional<FollowRow> commanded = stored.filter(it -> !it.declared());
-        if (entry.terms().required().isEmpty()) {
-            commanded.ifPresent(it -> keepRequirement(it.spec()));
-        } else {
-            earlierRequirements.remove(key);
-        }
-        FollowSpec spec = earlierRequirements.get(key).map(entry::requiring).orElse(entry);
+        FollowSpec spec = earlierRequirements.inheritForEntry(entry, commanded.map(FollowRow::spec));
         FollowRow row = changed(stored, spec, true);
         // The next start must not take the command's follow over once more.
         commanded.ifPresent(_ -> parts.rows().put(key, row));
@@ -139,18 +129,8 @@ public final class FollowTable {
     }
 
     private void end(FollowSpec spec) {
-        keepRequirement(spec);
+        earlierRequirements.keep(spec);
         parts.rows().remove(FollowRow.key(spec.name()));
-    }
-
-    /** Stores the requirement for the next follow of that name. */
-    private void keepRequirement(FollowSpec spec) {
-        Bytes32 key = FollowRow.key(spec.name());
-        if (spec.terms().required().isEmpty()) {
-            earlierRequirements.remove(key);
-        } else {
-            earlierRequirements.put(key, spec.terms().required());
-        }
     }
 
     private FollowLoops<NodeFollow> open(FollowRow row) {
@@ -181,7 +161,7 @@ public final class FollowTable {
                     .filter(it -> !keys.contains(it))
                     .toList()
                     .forEach(parts.restored()::remove);
-            for (RowTable<?> table : List.of(parts.ledgers(), earlierRequirements)) {
+            for (RowTable<?> table : List.of(parts.ledgers(), earlierRequirements.rows())) {
                 table.keys().stream()
                         .filter(it -> !keys.contains(it))
                         .skip(MAX_ENDED_FOLLOWS)
@@ -274,11 +254,7 @@ public final class FollowTable {
         }
         before.ifPresent(FollowLoops::close);
         Optional<FollowRow> old = before.map(it -> it.follow().row());
-        FollowSpec spec = old.map(it -> it.spec().terms().required())
-                .or(() -> earlierRequirements.get(FollowRow.key(asked.name())))
-                .filter(_ -> !dropRequirement && asked.terms().required().isEmpty())
-                .map(asked::requiring)
-                .orElse(asked);
+        FollowSpec spec = earlierRequirements.inheritForCommand(asked, old.map(FollowRow::spec), dropRequirement);
         FollowRow row = changed(old, spec, false);
         write(
                 () -> {
