@@ -22,6 +22,9 @@ final class CallTimers implements ObservationHandler<Operation> {
         Duration.ofSeconds(10)
     };
 
+    /** This call is answered only when there is an event, so its duration is not a latency. */
+    private static final String LONG_POLL = "State/TakeEvents";
+
     private final MeterRegistry meters;
 
     /** The methods of the local API and gRPC's status codes bound the size of this map. */
@@ -48,7 +51,7 @@ final class CallTimers implements ObservationHandler<Operation> {
         return Timer.builder("mesh.local.calls")
                 .description("The duration of calls between the layers of this node")
                 .tags("layer", call.layer.id(), "method", method, "status", call.status)
-                .tag("kind", call.kind == Operation.Kind.UNARY_CALL ? "unary" : "stream")
+                .tag("kind", call.kind == Operation.Kind.UNARY_CALL && !method.equals(LONG_POLL) ? "unary" : "stream")
                 .serviceLevelObjectives(BUCKETS)
                 .register(meters);
     }
