@@ -1,14 +1,12 @@
 package org.nonos.mesh.install;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.nonos.mesh.zone.selection.SqliteSignatures;
 
 /**
  * Knows which files form one SQLite database. SQLite can recover from any state that these files had at one moment, as after a crash,
@@ -16,8 +14,6 @@ import java.util.stream.Stream;
  */
 public final class Databases {
     public static final List<String> JOURNAL_SUFFIXES = List.of("-wal", "-journal");
-
-    private static final byte[] HEADER = "SQLite format 3\0".getBytes(UTF_8);
 
     private Databases() {}
 
@@ -42,7 +38,7 @@ public final class Databases {
     }
 
     public static boolean isDatabase(Path file) {
-        return Arrays.equals(head(file), HEADER);
+        return SqliteSignatures.isDatabase(head(file));
     }
 
     /** Returns whether a journal may hold changes. SQLite ends a journal by deleting it, emptying it or zeroing its header. */
@@ -51,9 +47,10 @@ public final class Databases {
         return head.length > 0 && head[0] != 0;
     }
 
-    private static byte[] head(Path file) {
+    /** Returns the bytes that {@link SqliteSignatures} needs, or none if the file cannot be read. */
+    public static byte[] head(Path file) {
         try (InputStream in = Files.isRegularFile(file) ? Files.newInputStream(file) : InputStream.nullInputStream()) {
-            return in.readNBytes(HEADER.length);
+            return in.readNBytes(SqliteSignatures.HEAD_BYTES);
         } catch (IOException unreadable) {
             return new byte[0];
         }

@@ -10,11 +10,12 @@ import java.util.Optional;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.install.Databases;
 import org.nonos.mesh.platform.file.FileLocks;
+import org.nonos.mesh.zone.selection.SqliteSignatures;
 
 /** Refuses the databases in use that this command can recognise but cannot copy. */
 final class OtherDatabases {
-    private static final int WAL_MAGIC = 0x377f0682;
     private static final int DUCKDB_MAGIC = 0x4455434b;
     private static final int DUCKDB_MAGIC_OFFSET = 8;
 
@@ -22,10 +23,7 @@ final class OtherDatabases {
 
     /** Checks a file that has no SQLite header. An encrypted SQLite database still has journals with the usual ones. */
     static void requireClosedFile(Path file) {
-        boolean hasJournal = SqliteCopy.activeJournals(file).stream()
-                .map(it -> longAt(it, 0))
-                .anyMatch(it -> it == SqliteCopy.JOURNAL_MAGIC || ((it >>> Integer.SIZE) & ~1) == WAL_MAGIC);
-        if (hasJournal) {
+        if (SqliteCopy.activeJournals(file).stream().map(Databases::head).anyMatch(SqliteSignatures::isJournal)) {
             throw inUse(file, "an encrypted SQLite database");
         }
         if (hasContent(Path.of(file + ".wal"))

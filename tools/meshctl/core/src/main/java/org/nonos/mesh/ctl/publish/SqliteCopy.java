@@ -18,6 +18,7 @@ import java.util.Objects;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.file.SqliteDriver;
 import org.nonos.mesh.install.Databases;
+import org.nonos.mesh.zone.selection.SqliteSignatures;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
@@ -37,11 +38,6 @@ final class SqliteCopy {
     private static final int MAX_ATTEMPTS = 20;
     private static final int BUSY_TIMEOUT_MILLIS = 10_000;
     private static final long COARSE_TIME_MILLIS = 2_000;
-    private static final int WRITE_VERSION_OFFSET = 18;
-    private static final int WAL_WRITE_VERSION = 2;
-
-    /** A rollback journal begins with these bytes. It also ends with them if it names the journal of a transaction over several databases. */
-    static final long JOURNAL_MAGIC = 0xd9d505f920a163d7L;
 
     private SqliteCopy() {}
 
@@ -131,7 +127,7 @@ final class SqliteCopy {
         }
         try (DataInputStream in = new DataInputStream(Files.newInputStream(journal))) {
             in.skipNBytes(Files.size(journal) - Long.BYTES);
-            return in.readLong() == JOURNAL_MAGIC;
+            return in.readLong() == SqliteSignatures.JOURNAL_MAGIC;
         }
     }
 
@@ -153,7 +149,7 @@ final class SqliteCopy {
     }
 
     private static void requireHarmlessReader(Path database, Path target) throws IOException, SQLException {
-        if (!hasLog(database)) {
+        if (!SqliteSignatures.isInWalMode(Databases.head(database))) {
             if (Files.size(database) > MAX_BLOCKING_BYTES) {
                 throw new SQLException(
                         "a program is writing to it, and would have to wait too long, since the database is not in WAL mode");
@@ -162,13 +158,6 @@ final class SqliteCopy {
                 && !Files.getOwner(database).equals(Files.getOwner(Objects.requireNonNull(target.getParent())))) {
             // SQLite would create that file, and the database's owner could not write to it.
             throw new SQLException("another user's program is writing to it");
-        }
-    }
-
-    private static boolean hasLog(Path database) throws IOException {
-        try (InputStream in = Files.newInputStream(database)) {
-            in.skipNBytes(WRITE_VERSION_OFFSET);
-            return in.read() == WAL_WRITE_VERSION;
         }
     }
 

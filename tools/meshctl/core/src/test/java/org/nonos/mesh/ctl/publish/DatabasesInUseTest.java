@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.ctl.file.SqliteDriver;
+import org.nonos.mesh.zone.selection.SqliteSignatures;
 
 /** Every way of reading files gives a database with all its committed rows, while another process uses it. */
 @Tag("slow")
@@ -262,8 +263,8 @@ class DatabasesInUseTest {
         Files.write(
                 Path.of(database + "-journal"),
                 ByteBuffer.allocate(16)
-                        .putLong(SqliteCopy.JOURNAL_MAGIC)
-                        .putLong(SqliteCopy.JOURNAL_MAGIC)
+                        .putLong(SqliteSignatures.JOURNAL_MAGIC)
+                        .putLong(SqliteSignatures.JOURNAL_MAGIC)
                         .array());
 
         assertThatThrownBy(() -> publishedFile(database)).hasMessageContaining("includes other databases");
