@@ -32,7 +32,7 @@ class Rollouts:
         self.nodes, self.acknowledged = nodes, acknowledged
         self.folder = nodes.lines.folder
         self.site = self.folder / "site"
-        # The followed folder lies in the node's home, so that its bytes count as stored.
+        # The followed folder lies in the node's home, so that its working files count as stored.
         self.output = nodes.home(FOLDER) / "shop"
         self.keys = [self.folder / f"maintainer{number}.key" for number in range(3)]
         self.patched: Counter[int] = Counter()
