@@ -102,6 +102,9 @@ class FailureModesIT {
             long began = System.nanoTime();
             await("a visit succeeds").atMost(TestMesh.LIMIT).until(() -> visits(victim, server));
             double delivered = secondsSince(began);
+            if (method == Blacklister.Method.BAN) {
+                reachBetweenRefusals(victim, guard);
+            }
             AtomicInteger turn = new AtomicInteger();
             String name = TestMesh.address(guard).substring(0, 8);
             await("the finding names the guard").atMost(TestMesh.LIMIT).until(() -> {
@@ -124,6 +127,21 @@ class FailureModesIT {
         } finally {
             attack.forEach(Blacklister::close);
         }
+    }
+
+    /**
+     * A ban shows only when a circuit reaches the guard between two refused dials. By itself, the victim may wait ten minutes before it dials
+     * again, and its circuits may never pass the guard.
+     */
+    private static void reachBetweenRefusals(TestNode victim, TestNode guard) {
+        await("the guard refuses the victim").atMost(TestMesh.LIMIT).until(() -> {
+            String state =
+                    victim.client().send(PeerApi.link(TestMesh.address(guard))).state();
+            dial(victim, guard);
+            return state.equals("failed");
+        });
+        await("a circuit reaches the guard").atMost(TestMesh.LIMIT).until(() -> visits(victim, guard));
+        dial(victim, guard);
     }
 
     @Test
@@ -166,11 +184,15 @@ class FailureModesIT {
     private static void linkAll() {
         for (TestNode node : mesh.nodes()) {
             for (TestNode other : mesh.nodes().subList(node.number(), NODES)) {
-                String endpoint = "127.0.0.1:" + mesh.linkPorts().get(other.number() - 1);
-                node.client().send(PeerApi.dial(TestMesh.address(other), endpoint));
+                dial(node, other);
             }
         }
         mesh.awaitLinked();
+    }
+
+    private static void dial(TestNode from, TestNode to) {
+        String endpoint = "127.0.0.1:" + mesh.linkPorts().get(to.number() - 1);
+        from.client().send(PeerApi.dial(TestMesh.address(to), endpoint));
     }
 
     /** Reads the circuits during a visit, because only the open stream shows which circuit the victim uses. */
