@@ -4,24 +4,58 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.platform.process.Programs;
 
 class GlobalIgnoreFileTest {
     private static final Path REPOSITORY = Path.of("/srv/app");
 
+    @TempDir
+    Path home;
+
     @Test
-    void theUsualFileCountsWithoutGit() {
+    void theUsualFileCountsWithoutGit() throws IOException {
+        Files.writeString(home.resolve(".gitconfig"), "[user]\n\tname = a\n[core]\n\t# excludesFile = ~/.ignore\n");
+
+        assertThat(withoutGit("").in(REPOSITORY)).isEqualTo(home.resolve(".config/git/ignore"));
+        assertThat(withoutGit("/etc/a").in(REPOSITORY)).isEqualTo(Path.of("/etc/a/git/ignore"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        ".gitconfig, [core] excludesFile = ~/.ignore",
+        ".config/git/config, [core] excludesfile=~/.ignore",
+        "app/.git/config, [include] path = ../more",
+        "system, [includeIf \"gitdir:~/work/\"] path = work"
+    })
+    void settingsThatNameAnotherFileStopTheCommandWithoutGit(String name, String setting) throws IOException {
+        Path file = home.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, "# These are my settings.\n" + setting.replace("] ", "]\r\n\t"));
+
+        assertThatThrownBy(() -> withoutGit("").in(home.resolve("app")))
+                .hasMessageContainingAll(file.toString(), "install Git");
+    }
+
+    private GlobalIgnoreFile withoutGit(String configHome) {
         Programs missing = _ -> {
             throw new IOException("There is no such program.");
         };
-
-        assertThat(new GlobalIgnoreFile(missing, Map.of("HOME", "/home/a", "XDG_CONFIG_HOME", "")).in(REPOSITORY))
-                .isEqualTo(Path.of("/home/a/.config/git/ignore"));
-        assertThat(new GlobalIgnoreFile(missing, Map.of("HOME", "/home/a", "XDG_CONFIG_HOME", "/etc/a")).in(REPOSITORY))
-                .isEqualTo(Path.of("/etc/a/git/ignore"));
+        return new GlobalIgnoreFile(
+                missing,
+                Map.of(
+                        "HOME",
+                        home.toString(),
+                        "XDG_CONFIG_HOME",
+                        configHome,
+                        "GIT_CONFIG_SYSTEM",
+                        home.resolve("system").toString()));
     }
 
     @Test
