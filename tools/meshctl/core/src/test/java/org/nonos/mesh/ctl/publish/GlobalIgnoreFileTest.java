@@ -32,7 +32,7 @@ class GlobalIgnoreFileTest {
         ".gitconfig, [core] excludesFile = ~/.ignore",
         ".config/git/config, [core] excludesfile=~/.ignore",
         "app/.git/config, [include] path = ../more",
-        "system, [includeIf \"gitdir:~/work/\"] path = work"
+        "system, [includeIf \"onbranch:main\"] path = more"
     })
     void settingsThatNameAnotherFileStopTheCommandWithoutGit(String name, String setting) throws IOException {
         Path file = home.resolve(name);
