@@ -1,14 +1,12 @@
 package org.nonos.mesh.apps.hosting.service.site;
 
 import io.micrometer.core.instrument.Counter;
-import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -144,17 +142,14 @@ public final class SiteServer {
     }
 
     private static void serve(Handler handler, Function<CallFailure, String> explanation, Exchange exchange) {
-        // The connection forgets its channel once the visitor has gone.
-        AtomicReference<Channel> channel = new AtomicReference<>();
-        exchange.response().withConnection(connection -> channel.set(connection.channel()));
         try {
             handler.handle(exchange);
         } catch (IOException | RuntimeException e) {
             if (!explain(Exceptions.unwrap(e), explanation, exchange)) {
                 // Only a broken connection tells the visitor that the body is incomplete.
-                Optional.ofNullable(channel.get())
-                        .filter(Channel::isRegistered)
-                        .ifPresent(it -> it.pipeline().close());
+                exchange.response().withConnection(it -> {
+                    var _ = it.channel().close();
+                });
             }
         }
     }

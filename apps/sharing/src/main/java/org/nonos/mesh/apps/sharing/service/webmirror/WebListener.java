@@ -117,14 +117,16 @@ final class WebListener implements AutoCloseable {
         return outcome;
     }
 
-    private static Mono<Void> finish(HttpServerResponse response, Outcome outcome) {
+    static Mono<Void> finish(HttpServerResponse response, Outcome outcome) {
         if (outcome == Outcome.SERVED) {
             return Mono.empty();
         }
         if (response.hasSentHeaders()) {
             // The reader asks for the rest, and is then told the reason.
-            return Mono.fromRunnable(
-                    () -> response.withConnection(it -> it.channel().pipeline().close()));
+            // Closing the pipeline instead of the channel would throw once the visitor has gone.
+            return Mono.fromRunnable(() -> response.withConnection(it -> {
+                var _ = it.channel().close();
+            }));
         }
         return response.status(outcome.status)
                 .header("Content-Length", "0")

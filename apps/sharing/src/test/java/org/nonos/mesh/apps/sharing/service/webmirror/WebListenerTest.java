@@ -2,6 +2,7 @@ package org.nonos.mesh.apps.sharing.service.webmirror;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -23,6 +25,9 @@ import org.nonos.mesh.apps.sharing.zone.message.ChunkId;
 import org.nonos.mesh.apps.sharing.zone.mirror.WebContent;
 import org.nonos.mesh.kit.http.AllowedHosts;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import reactor.netty.DisposableServer;
+import reactor.netty.http.server.HttpServer;
+import reactor.netty.http.server.HttpServerResponse;
 
 class WebListenerTest {
     private static final String ZONE = "/v1/zones/" + "a".repeat(64);
@@ -120,6 +125,31 @@ class WebListenerTest {
         assertThat(ask("GET " + PACK + "/18/3")).contains("content-length: 3").endsWith("\nst");
         assertThat(ask("GET " + PACK + "/20/1")).contains(" 404 ", "mesh-refusal: not-held");
         assertThat(ask("GET " + ZONE + "/head")).contains(" 410 ", "mesh-refusal: withdrawn");
+    }
+
+    @Test
+    void anAnswerWhoseVisitorHasGoneEndsWithoutAnError() throws IOException {
+        CompletableFuture<HttpServerResponse> begun = new CompletableFuture<>();
+        DisposableServer server = HttpServer.create()
+                .host("127.0.0.1")
+                .handle((_, response) -> {
+                    begun.complete(response);
+                    return response.sendHeaders().neverComplete();
+                })
+                .bindNow();
+        try {
+            try (Socket socket = new Socket("127.0.0.1", server.port())) {
+                socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(UTF_8));
+                assertThat(socket.getInputStream().read()).isEqualTo('H');
+            }
+            // Reactor Netty now replaces the channel with a stand-in that has no event loop.
+            await().untilAsserted(() -> begun.join().withConnection(it -> assertThatThrownBy(it.channel()::eventLoop)));
+
+            assertThatCode(WebListener.finish(begun.join(), Outcome.BROKEN)::block)
+                    .doesNotThrowAnyException();
+        } finally {
+            server.disposeNow();
+        }
     }
 
     @Test
