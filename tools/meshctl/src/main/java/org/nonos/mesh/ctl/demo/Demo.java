@@ -47,8 +47,12 @@ import org.nonos.mesh.protocol.text.Plurals;
 /** The steps of the demo. Each checks what it says; the first that does not hold ends the demo. */
 public final class Demo {
 
-    /** A demo cannot wait five minutes for a link to earn the trust that credit goes by, nor one for the last cheque. */
-    public static final List<String> SETTINGS = List.of("--mesh.trust.uptime-probe=3s", "--mesh.cycle-seconds=10");
+    /**
+     * A demo cannot wait five minutes for a link to earn the trust that credit goes by, nor one for the last cheque. Ordinary circuits do not
+     * pay, because the accounts would never add up if a killed node lost a debt that it had not signed yet.
+     */
+    public static final List<String> SETTINGS =
+            List.of("--mesh.trust.uptime-probe=3s", "--mesh.cycle-seconds=10", "--mesh.trust.fees.spend=false");
 
     private static final int COMPARED_BYTES = 65_536;
 
