@@ -44,6 +44,7 @@ class BroadcastSpeedTest {
     /** An anonymous receipt of a ring of 256 is too large to be pushed to everybody, and costs twelve units. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void receiptsReachAHundredStrangersWithinASecond(boolean named) {
         network.receiptUnits = named ? 1 : 12;
         network.verifyMillis = named ? 1 : 8;
@@ -62,6 +63,7 @@ class BroadcastSpeedTest {
     }
 
     @Test
+    @Tag("slow")
     void twentyCapsulesASecondReachFiveStrangersWithinHalfASecond() {
         meet(5, 4);
 
@@ -91,6 +93,7 @@ class BroadcastSpeedTest {
     }
 
     @Test
+    @Tag("slow")
     void aClosedMeshCarriesEightHundredNamedReceiptsASecondAndTellsTrustOfThemInSums() {
         meetAsMembers(5);
 
@@ -109,6 +112,7 @@ class BroadcastSpeedTest {
     /** A node that is not told of the closed mesh has the budgets and tables of release 0.6.0. */
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
+    @Tag("slow")
     void aMemberWithSmallerBudgetsNeitherBlamesNorIsBlamed(int slowMembers) {
         meetAsMembers(5 - slowMembers);
 

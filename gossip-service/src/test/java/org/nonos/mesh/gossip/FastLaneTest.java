@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -125,6 +126,7 @@ class FastLaneTest {
 
     @ParameterizedTest
     @ValueSource(ints = {10, 40})
+    @Tag("slow")
     void falseIdentitiesWithinTheRateShareOneLimitHoweverManyTheyAre(int identities) {
         List<Node> peers = Stream.generate(this::proven).limit(identities).toList();
 

@@ -17,6 +17,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -155,6 +156,7 @@ class UnchangedFilesTest {
 
     /** Nothing shows the follow that a program in another container runs from the first release. */
     @Test
+    @Tag("slow")
     void anUnseenProgramKeepsItsFilesThroughLaterReleases() throws Exception {
         for (int release = 2; release <= 20; release++) {
             install(release % 7 == 0 ? "lib=file" : "lib/same.js=same", "main=" + release);

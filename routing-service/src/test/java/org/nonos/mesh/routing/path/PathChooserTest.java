@@ -84,6 +84,7 @@ class PathChooserTest {
     /** Trying each chain of three edges from each of the 64 nodes would take a billion steps in these surveys. */
     @Test
     @Timeout(60)
+    @Tag("slow")
     void strangersThatAllSignEdgesWithEachOtherDoNotStallASurvey() {
         int[] strangers = IntStream.rangeClosed(3, 66).toArray();
         mesh(strangers);

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -76,6 +77,7 @@ class ApplicationDataTest extends WithFakeReleases {
     }
 
     @Test
+    @Tag("slow")
     void aReleaseWaitsUntilTheDataIsPersistedAndThenNothingIsLost() throws Exception {
         install("1");
         takeOrders(out());
@@ -157,6 +159,7 @@ class ApplicationDataTest extends WithFakeReleases {
     }
 
     @Test
+    @Tag("slow")
     void theWarningAboutStrandedDataOutlastsLaterReleases() throws Exception {
         // Other tests start nodes through a folder named app, which would count as a use of the old release.
         outName = "stranded";
@@ -240,6 +243,7 @@ class ApplicationDataTest extends WithFakeReleases {
     }
 
     @Test
+    @Tag("slow")
     void aFolderWithoutAtomicGetsItsFilesBackWhenTheHookFails() throws Exception {
         atomic = false;
         release("main=1", "gone=1");

@@ -6,6 +6,7 @@ import static org.nonos.mesh.gateway.event.EventMesh.numbers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -290,6 +291,7 @@ class EventExchangeTest {
     }
 
     @Test
+    @Tag("slow")
     void aLateNodeGetsMoreFeedsThanItTakesOffersOfAtOnce() {
         mesh.link(alice, bob);
         List<String> topics = numbers(0, PeerOffers.MAX_OFFERS + 20);
