@@ -10908,11 +10908,12 @@ components:
           type:
           - string
           - 'null'
-          description: What the fetch waits for, or null unless it waits.
+          description: What the fetch waits for, or null unless it waits. For `path`, the field `anonymity` says why.
           enum:
           - slot
           - holder
           - room
+          - path
           - null
         reusedBytes:
           type: integer

@@ -44,7 +44,7 @@ export function CapsuleActions({ capsule, self, transfer }) {
   if (transfer?.state === 'running') {
     return html`
       <progress aria-label="Fetching ${name}" max=${Math.max(1, transfer.totalBytes)} value=${transfer.doneBytes} />
-      ${transfer.waitingFor && WAITING[transfer.waitingFor]}`;
+      ${transfer.waitingFor === 'path' ? ` ${transfer.anonymity}` : transfer.waitingFor && WAITING[transfer.waitingFor]}`;
   }
   return html`
     <${Action} key="fetch" label="Fetch" about=${name} work=${() => send('POST', `${path}/fetch?unlisted=true`)} />

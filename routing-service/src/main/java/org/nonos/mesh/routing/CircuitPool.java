@@ -13,10 +13,11 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.routing.path.FullPaths;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathRequest;
 import org.nonos.mesh.routing.path.PathSelection;
+import org.nonos.mesh.routing.path.ShortPathRule;
 import org.nonos.mesh.routing.path.Traffic;
 import org.nonos.mesh.routing.topology.RelayPins;
 
@@ -31,7 +32,7 @@ final class CircuitPool {
 
     private final RoutingLimits limits;
     private final RelayPins pins;
-    private final FullPaths fullPaths;
+    private final ShortPathRule rule;
     private final PathSelection paths;
     private final SpareDemand spares;
     private final RelayEvidence evidence;
@@ -42,7 +43,7 @@ final class CircuitPool {
             RoutingLimits limits,
             RelayPins pins,
             PathSelection paths,
-            FullPaths fullPaths,
+            ShortPathRule rule,
             SpareDemand spares,
             RelayEvidence evidence,
             BuildPace pace) {
@@ -50,7 +51,7 @@ final class CircuitPool {
         this.limits = limits;
         this.pins = pins;
         this.paths = paths;
-        this.fullPaths = fullPaths;
+        this.rule = rule;
         this.spares = spares;
         this.evidence = evidence;
     }
@@ -94,7 +95,8 @@ final class CircuitPool {
     // Lending
 
     /** An idle circuit that serves; one that hides less than a new one would does not. A fare that the operator has ordered gets a circuit of its own. */
-    Optional<LentCircuit> lend(PathRequest request, CircuitPurpose purpose, FareOrder fare, Clocks clocks) {
+    Optional<LentCircuit> lend(
+            PathRequest request, CircuitPurpose purpose, Secrecy secrecy, FareOrder fare, Clocks clocks) {
         if (purpose != CircuitPurpose.GENERAL || !fare.isOrdinary()) {
             return Optional.empty();
         }
@@ -104,8 +106,8 @@ final class CircuitPool {
                 .filter(circuit -> !isOld(circuit, clocks))
                 .filter(circuit -> circuit.traffic == null || circuit.traffic == request.traffic())
                 .filter(circuit -> serves.test(circuit.path))
-                .filter(circuit ->
-                        !circuit.path.isShort() || !fullPaths.forbidsShortPath(request, purpose, clocks.wallMillis()))
+                .filter(circuit -> !circuit.path.isShort()
+                        || !rule.forbidsShortPath(request, purpose, secrecy, clocks.wallMillis()))
                 .min(Comparator.comparing((OriginCircuit circuit) -> circuit.path, Path.BY_ANONYMITY)
                         .thenComparingLong(circuit -> circuit.createdAtMillis))
                 .filter(circuit -> !paths.isOutdone(circuit.path, clocks.wallMillis()))
@@ -286,8 +288,7 @@ final class CircuitPool {
 
     /** A longer path that existed when the circuit was drawn did not suit its request, and would not suit the next either. */
     private boolean isDueForReplacement(OriginCircuit circuit, Clocks clocks) {
-        if (fullPaths.hopsOffered(circuit.path.destination(), circuit.purpose, clocks.wallMillis())
-                <= circuit.hopsOffered) {
+        if (rule.hopsOffered(circuit.path.destination(), circuit.purpose, clocks.wallMillis()) <= circuit.hopsOffered) {
             circuit.replaceAtMillis = Long.MAX_VALUE;
             return false;
         }

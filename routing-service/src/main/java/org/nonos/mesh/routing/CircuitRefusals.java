@@ -4,21 +4,24 @@ import java.util.Optional;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.text.Plurals;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.routing.path.PathPolicy;
+import org.nonos.mesh.routing.path.ShortPathRule;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
 
 /** Why there is no circuit, in words for the operator. */
 final class CircuitRefusals {
 
-    static final String SHORT_PATH = "short-path";
+    static final String SHORT_PATH = Secrecy.SHORT_PATH;
 
     private final NodeId self;
     private final Nodes nodes;
+    private final ShortPathRule rule;
 
-    CircuitRefusals(NodeId self, Nodes nodes) {
+    CircuitRefusals(NodeId self, Nodes nodes, ShortPathRule rule) {
+        this.rule = rule;
         this.self = self;
         this.nodes = nodes;
     }
@@ -61,19 +64,18 @@ final class CircuitRefusals {
                         + request.lastFailure());
     }
 
-    static Decoded<LentCircuit> outOfTime(CircuitRequest request, boolean lineUp) {
+    Decoded<LentCircuit> shortPath(CircuitRequest request) {
+        return Decoded.refused(SHORT_PATH, rule.explain(request.secrecy));
+    }
+
+    Decoded<LentCircuit> outOfTime(CircuitRequest request, boolean lineUp) {
         String name = request.path.destination().shortName();
         String last = request.lastFailure();
         if (!lineUp) {
             return Decoded.refused("gateway-away", "routing is not connected to the gateway");
         }
         if (request.hasOnlyShortPath()) {
-            return Decoded.refused(
-                    SHORT_PATH,
-                    "the only path to " + name
-                            + " has fewer than two relays, and this node has known a full path; wait for"
-                            + " the missing nodes, or accept less anonymity with " + PathPolicy.ALLOW_SHORTENING
-                            + "=true");
+            return shortPath(request);
         }
         if (last.equals("no-path")) {
             return Decoded.refused(

@@ -6,6 +6,7 @@ import java.util.Set;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathRequest;
 
@@ -14,6 +15,7 @@ final class CircuitRequest {
 
     final PathRequest path;
     final CircuitPurpose purpose;
+    final Secrecy secrecy;
     final FareOrder fare;
     final Borrower borrower;
     final long deadlineMillis;
@@ -44,6 +46,7 @@ final class CircuitRequest {
     CircuitRequest(
             PathRequest path,
             CircuitPurpose purpose,
+            Secrecy secrecy,
             FareOrder fare,
             Borrower borrower,
             long deadlineMillis,
@@ -51,6 +54,7 @@ final class CircuitRequest {
         this.fare = fare;
         this.path = path;
         this.purpose = purpose;
+        this.secrecy = secrecy;
         this.borrower = borrower;
         this.deadlineMillis = deadlineMillis;
         this.patientUntilMillis = patientUntilMillis;

@@ -12,11 +12,13 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.FullPaths;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathRequest;
 import org.nonos.mesh.routing.path.PathSelection;
+import org.nonos.mesh.routing.path.ShortPathRule;
 import org.nonos.mesh.routing.path.Traffic;
 
 /**
@@ -36,6 +38,8 @@ final class CircuitRequests {
     private final CircuitRefusals refusals;
     private final PathSelection paths;
     private final FullPaths fullPaths;
+    private final ShortPathRule rule;
+    private final HeldBackWork heldBack;
     private final FareMarket market;
     private final CircuitPool pool;
     private final CircuitBuilder builder;
@@ -46,13 +50,14 @@ final class CircuitRequests {
     private boolean lineUp;
     private long tickDueAtMillis = Long.MAX_VALUE;
     private long bypassedUntilMillis = Long.MIN_VALUE;
-    private long refusingUntilMillis = Long.MIN_VALUE;
 
     CircuitRequests(
             RoutingLimits limits,
             CircuitRefusals refusals,
             PathSelection paths,
             FullPaths fullPaths,
+            ShortPathRule rule,
+            HeldBackWork heldBack,
             FareMarket market,
             CircuitPool pool,
             CircuitBuilder builder,
@@ -65,6 +70,8 @@ final class CircuitRequests {
         this.refusals = refusals;
         this.paths = paths;
         this.fullPaths = fullPaths;
+        this.rule = rule;
+        this.heldBack = heldBack;
         this.market = market;
         this.pool = pool;
         this.builder = builder;
@@ -76,12 +83,13 @@ final class CircuitRequests {
     void acquire(
             PathRequest path,
             CircuitPurpose purpose,
+            Secrecy secrecy,
             FareOrder fare,
             Borrower borrower,
             Clocks clocks,
             Effects<RoutingEffect> out) {
         Optional<Decoded<LentCircuit>> atOnce = refusal(path.destination(), purpose)
-                .or(() -> pool.lend(path, purpose, fare, clocks).map(Decoded::ok));
+                .or(() -> pool.lend(path, purpose, secrecy, fare, clocks).map(Decoded::ok));
         if (atOnce.isPresent()) {
             borrower.answer(atOnce.get(), out);
             return;
@@ -89,6 +97,7 @@ final class CircuitRequests {
         CircuitRequest request = new CircuitRequest(
                 path,
                 purpose,
+                secrecy,
                 fare,
                 borrower,
                 clocks.steadyMillis() + limits.acquireMillis(),
@@ -136,14 +145,19 @@ final class CircuitRequests {
         if (repeat(request, fare, clocks, out)) {
             return;
         }
-        Optional<Path> path =
-                paths.choose(request.path, request.purpose, fare.order().fare(), request.failedAt, present(), clocks);
+        Optional<Path> path = paths.choose(
+                request.path,
+                request.purpose,
+                rule.drawsShortPaths(request.secrecy),
+                fare.order().fare(),
+                request.failedAt,
+                present(),
+                clocks);
         boolean patient = clocks.steadyMillis() < request.patientUntilMillis;
         if (wouldHideLess(request, path, clocks)) {
             request.failed(CircuitRefusals.SHORT_PATH);
             if (!patient) {
-                refusingUntilMillis = clocks.steadyMillis() + limits.circuitLifeMillis();
-                pause(request, clocks);
+                holdBack(request, clocks, out);
             }
             return;
         }
@@ -176,8 +190,7 @@ final class CircuitRequests {
             return;
         }
         if (path.get().isShort()) {
-            request.hopsOffered =
-                    fullPaths.hopsOffered(request.path.destination(), request.purpose, clocks.wallMillis());
+            request.hopsOffered = rule.hopsOffered(request.path.destination(), request.purpose, clocks.wallMillis());
         }
         request.attempts++;
 
@@ -208,12 +221,18 @@ final class CircuitRequests {
                 .orElseGet(() -> request.purpose == CircuitPurpose.SERVICE_RENDEZVOUS
                         && paths.isSelf(request.path.destination())
                         && paths.isSmallMesh());
-        return isShort && fullPaths.forbidsShortPath(request.path, request.purpose, clocks.wallMillis());
+        return isShort && rule.forbidsShortPath(request.path, request.purpose, request.secrecy, clocks.wallMillis());
     }
 
-    /** Returns whether a request has been held back for a short path within a circuit's lifetime, and no full path was built since. */
-    boolean refusesShortPaths(long steadyMillis) {
-        return steadyMillis < refusingUntilMillis;
+    /** The borrower hears the reason at once, unless the map of the mesh is still incomplete and may yet show a full path. */
+    private void holdBack(CircuitRequest request, Clocks clocks, Effects<RoutingEffect> out) {
+        heldBack.note(request, clocks.steadyMillis());
+        if (paths.awaitsLinkStates(clocks.wallMillis())) {
+            pause(request, clocks);
+        } else {
+            waiting.remove(request);
+            request.borrower.answer(refusals.shortPath(request), out);
+        }
     }
 
     private Optional<BuildOutcome> start(
@@ -305,7 +324,6 @@ final class CircuitRequests {
             case BuildOutcome.Built built -> {
                 if (built.circuit().path.hops().size() >= Path.FULL_HOPS) {
                     pool.dropOutdone(clocks, out);
-                    refusingUntilMillis = Long.MIN_VALUE;
                 }
                 outcome.request()
                         .ifPresent(asked ->
@@ -428,7 +446,7 @@ final class CircuitRequests {
             long extraMillis = waitMillis - limits.acquireMillis();
             if (steadyMillis >= request.deadlineMillis + extraMillis || isForAbsentHolder(request, steadyMillis)) {
                 waiting.remove(request);
-                request.borrower.answer(CircuitRefusals.outOfTime(request, lineUp), out);
+                request.borrower.answer(refusals.outOfTime(request, lineUp), out);
             }
         }
     }
@@ -447,7 +465,8 @@ final class CircuitRequests {
             if (request.building) {
                 continue;
             }
-            Optional<LentCircuit> lent = pool.lend(request.path, request.purpose, request.fare, clocks);
+            Optional<LentCircuit> lent =
+                    pool.lend(request.path, request.purpose, request.secrecy, request.fare, clocks);
             if (lent.isPresent()) {
                 waiting.remove(request);
                 request.borrower.answer(Decoded.ok(lent.get()), out);
@@ -488,6 +507,7 @@ final class CircuitRequests {
                 paths.choose(
                                 PathRequest.single(destination, Set.of()),
                                 CircuitPurpose.GENERAL,
+                                paths.isSmallMesh(),
                                 fare.order().fare(),
                                 Set.of(),
                                 present(),

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.LegPaths;
 import org.nonos.mesh.routing.path.Path;
@@ -32,7 +33,9 @@ final class LegSet {
     LegSet(RoutingInput.AcquireSet request) {
         this.request = request;
         this.paths = new LegPaths(
-                request.avoid(), request.legs(), request.announced() ? Traffic.ANNOUNCED_LEG : Traffic.LEG);
+                request.avoid(),
+                request.legs(),
+                request.secrecy() == Secrecy.ANNOUNCED ? Traffic.ANNOUNCED_LEG : Traffic.LEG);
     }
 
     Leg add(TransferPaths transfers) {
@@ -73,6 +76,11 @@ final class LegSet {
             return answer == null;
         }
 
+        boolean isHeldBack() {
+            return answer instanceof Decoded.Refused<LentCircuit>(String code, var _)
+                    && code.equals(Secrecy.SHORT_PATH);
+        }
+
         Optional<LentCircuit> lent() {
             return Optional.ofNullable(answer).flatMap(Decoded::asOptional);
         }
@@ -89,7 +97,8 @@ final class LegSet {
         boolean anyReady = legs.stream().anyMatch(leg -> leg.lent().isPresent());
         firstReadyAtMillis = anyReady ? Math.min(firstReadyAtMillis, steadyMillis) : firstReadyAtMillis;
         boolean waitedEnough = anyReady && steadyMillis - firstReadyAtMillis >= PATIENCE_MILLIS;
-        return waitedEnough || legs.stream().noneMatch(leg -> leg.isOpen() && !(anyReady && hopeless.test(leg)));
+        boolean hasAnswer = anyReady || legs.stream().anyMatch(Leg::isHeldBack);
+        return waitedEnough || legs.stream().noneMatch(leg -> leg.isOpen() && !(hasAnswer && hopeless.test(leg)));
     }
 
     /** Those that are ready, and that the asker does not have yet. */

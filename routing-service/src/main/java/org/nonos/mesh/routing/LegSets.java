@@ -42,7 +42,7 @@ final class LegSets {
         byAsk.put(request.ask(), set);
         for (int i = 0; i < request.legs(); i++) {
             LegSet.Leg leg = set.add(transfers);
-            circuits.acquire(leg.path, request.purpose(), request.fare(), leg, clocks, out);
+            circuits.acquire(leg.path, request.purpose(), request.secrecy(), request.fare(), leg, clocks, out);
         }
     }
 

@@ -22,6 +22,7 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RadiusRule;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.routing.path.BlockingGuards;
 import org.nonos.mesh.routing.path.DoorChoice;
 import org.nonos.mesh.routing.path.FullPaths;
@@ -33,6 +34,7 @@ import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.routing.path.PathRequest;
 import org.nonos.mesh.routing.path.PathSelection;
 import org.nonos.mesh.routing.path.RollUse;
+import org.nonos.mesh.routing.path.ShortPathRule;
 import org.nonos.mesh.routing.path.Suspects;
 import org.nonos.mesh.routing.path.TransferPaths;
 import org.nonos.mesh.routing.path.Vanguards;
@@ -93,6 +95,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final BlockingGuards blocking;
     private final Vanguards vanguards;
     private final FullPaths fullPaths;
+    private final ShortPathRule shortPaths;
     private final LinkStateExchange linkStates;
     private final GuardShortage shortage;
     private final StorerNews storers;
@@ -153,6 +156,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         PathChooser chooser = new PathChooser(self, nodes, topology, policy, weights, blocking, random);
         this.vanguards = new Vanguards(chooser, random);
         this.fullPaths = new FullPaths(chooser, policy);
+        this.shortPaths = new ShortPathRule(chooser, fullPaths, policy);
         stored.forEach(this::restore);
         // Handles begin anywhere, so that the gateway cannot mistake one of a former run for one of this.
         long firstHandle = random.nextLong() >>> 2;
@@ -162,14 +166,17 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         RelayEvidence evidence = new RelayEvidence(nodes, weights, guards, blocking, suspects);
         PathSelection paths = new PathSelection(nodes, topology, chooser, blocking, suspects, vanguards);
         this.market = new FareMarket(chooser);
-        this.pool = new CircuitPool(limits, pins, paths, fullPaths, spares, evidence, pace);
+        this.pool = new CircuitPool(limits, pins, paths, shortPaths, spares, evidence, pace);
+        HeldBackWork heldBack = new HeldBackWork(shortPaths, limits.circuitLifeMillis());
         CircuitBuilder builder =
                 new CircuitBuilder(nodes, pins, evidence, vanguards, handshake, anchors, keyBytes, pace, firstHandle);
         this.circuits = new CircuitRequests(
                 limits,
-                new CircuitRefusals(self, nodes),
+                new CircuitRefusals(self, nodes, shortPaths),
                 paths,
                 fullPaths,
+                shortPaths,
+                heldBack,
                 market,
                 pool,
                 builder,
@@ -177,7 +184,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 new CircuitStems(limits.idleMillis(), random),
                 pace);
         this.sets = new LegSets(circuits, pool, new TransferPaths(chooser), limits.maxWaiting());
-        this.report = new RoutingReport(nodes, pins, topology, guards, blocking, pool, builder, circuits, fullPaths);
+        this.report = new RoutingReport(
+                nodes, pins, topology, guards, blocking, pool, builder, circuits, fullPaths, shortPaths, heldBack);
     }
 
     private void restore(Write row) {
@@ -312,6 +320,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.OwnRecord(byte[] record) -> rollSide.ownRecord(record);
             case RoutingInput.OriginDialled dialled -> circuits.dialled(dialled, clocks, out);
             case RoutingInput.Hidden(boolean hidden) -> nodes.hidden(hidden);
+            case RoutingInput.MeshClosed(boolean closed) -> shortPaths.setClosed(closed);
             case RoutingInput.DialFailed(NodeId peer) -> {
                 dialler.failed(peer, clocks.steadyMillis(), out);
                 blocking.dialFailed(peer, nowMillis);
@@ -392,6 +401,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 circuits.acquire(
                         PathRequest.single(acquire.destination(), acquire.avoid()),
                         CircuitPurpose.GENERAL,
+                        Secrecy.NAMED,
                         FareOrder.USUAL,
                         new Borrower.Caller(acquire.ask()),
                         clocks,

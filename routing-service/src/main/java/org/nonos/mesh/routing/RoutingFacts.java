@@ -10,8 +10,8 @@ import org.nonos.mesh.routing.path.BlockingGuards.Blocker;
  * @param reduced whether a circuit that stands hides less than it should
  * @param anonymity of the weakest circuit that stands, or what circuits would be like
  * @param hasFullPath whether a full path leads to any node
- * @param knewFullPath whether this node remembers a full path, which it does not shorten
- * @param refusesShortPaths whether a request was lately refused because its path would have been shortened
+ * @param awaitsFullPath whether this node remembers a full path, and lets anonymous work wait for one
+ * @param heldBack says why work waits for a full path and what would let it go on, or is empty
  * @param recentBuilds of the last builds, at most 20
  * @param recentFailures how many of these failed
  */
@@ -29,8 +29,8 @@ public record RoutingFacts(
         boolean reduced,
         String anonymity,
         boolean hasFullPath,
-        boolean knewFullPath,
-        boolean refusesShortPaths,
+        boolean awaitsFullPath,
+        String heldBack,
         int recentBuilds,
         int recentFailures,
         GuardFacts guards) {
@@ -45,5 +45,5 @@ public record RoutingFacts(
     }
 
     public static final RoutingFacts NONE = new RoutingFacts(
-            false, false, 1, 0, 0, 0, 0, 0, 0, 0, false, "no circuit yet", false, false, false, 0, 0, GuardFacts.NONE);
+            false, false, 1, 0, 0, 0, 0, 0, 0, 0, false, "no circuit yet", false, false, "", 0, 0, GuardFacts.NONE);
 }

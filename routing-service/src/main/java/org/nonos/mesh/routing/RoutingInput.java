@@ -21,6 +21,7 @@ import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RollEntry;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -65,6 +66,9 @@ public sealed interface RoutingInput {
 
     /** Whether the gateway dials onion addresses only. */
     record Hidden(boolean hidden) implements RoutingInput {}
+
+    /** Says whether the gateway links only with nodes that have the realm key. */
+    record MeshClosed(boolean closed) implements RoutingInput {}
 
     /** A dial of any layer. */
     record DialFailed(NodeId peer) implements RoutingInput {}
@@ -198,7 +202,6 @@ public sealed interface RoutingInput {
      * Wants {@code legs} circuits with as few relays in common as can be; leg i ends at destination i modulo their
      * number. Refused as {@link Acquire} is, and only where no leg could be had.
      *
-     * @param announced whether the legs carry a fetch whose copy this node will announce
      */
     record AcquireSet(
             Ask<Decoded<LentSet>> ask,
@@ -210,10 +213,10 @@ public sealed interface RoutingInput {
             String hostedService,
             Optional<Ask<Decoded<LentCircuit>>> early,
             TransferLeg place,
-            boolean announced)
+            Secrecy secrecy)
             implements RoutingInput {
 
-        /** For anything but a public fetch. */
+        /** Asks with the secrecy that is usual for the purpose. */
         public AcquireSet(
                 Ask<Decoded<LentSet>> ask,
                 List<NodeId> destinations,
@@ -224,7 +227,7 @@ public sealed interface RoutingInput {
                 String hostedService,
                 Optional<Ask<Decoded<LentCircuit>>> early,
                 TransferLeg place) {
-            this(ask, destinations, legs, avoid, fare, purpose, hostedService, early, place, false);
+            this(ask, destinations, legs, avoid, fare, purpose, hostedService, early, place, purpose.usualSecrecy());
         }
 
         /** With no legs in other requests. */

@@ -6,12 +6,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.path.BlockingGuards;
 import org.nonos.mesh.routing.path.FullPaths;
 import org.nonos.mesh.routing.path.Guards;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathChooser;
+import org.nonos.mesh.routing.path.ShortPathRule;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.RelayPins;
 import org.nonos.mesh.routing.topology.TopologyTable;
@@ -30,6 +32,8 @@ final class RoutingReport {
     private final CircuitBuilder builder;
     private final CircuitRequests requests;
     private final FullPaths fullPaths;
+    private final ShortPathRule rule;
+    private final HeldBackWork heldBack;
 
     RoutingReport(
             Nodes nodes,
@@ -40,7 +44,11 @@ final class RoutingReport {
             CircuitPool pool,
             CircuitBuilder builder,
             CircuitRequests requests,
-            FullPaths fullPaths) {
+            FullPaths fullPaths,
+            ShortPathRule rule,
+            HeldBackWork heldBack) {
+        this.rule = rule;
+        this.heldBack = heldBack;
         this.fullPaths = fullPaths;
         this.nodes = nodes;
         this.pins = pins;
@@ -95,8 +103,8 @@ final class RoutingReport {
                         ? "reduced anonymity: no circuit leads back to this node"
                         : weakest.map(Path::label).orElseGet(() -> prospect(nodesKnown)),
                 fullPaths.hasAny(nowMillis),
-                fullPaths.knewAny(),
-                requests.refusesShortPaths(clocks.steadyMillis()),
+                fullPaths.knewAny() && !rule.goesOn(Secrecy.ANONYMOUS),
+                heldBack.explanation(clocks),
                 builder.history().builds(),
                 builder.history().failures(),
                 new RoutingFacts.GuardFacts(

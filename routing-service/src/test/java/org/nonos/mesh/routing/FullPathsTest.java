@@ -9,14 +9,19 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.topology.LinkState;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathPolicy;
+import org.nonos.mesh.routing.path.Shortening;
 
-/** A node does not fall back to shorter paths by itself, and leaves them as soon as it can. */
+/** Only the work that the rule allows falls back to shorter paths, and it leaves them as soon as it can. */
 class FullPathsTest {
 
     private long requests;
@@ -33,11 +38,79 @@ class FullPathsTest {
         assertThat(leg(mesh, 0, CircuitPurpose.SERVICE_RENDEZVOUS)).isEmpty();
         assertThat(mesh.refusals(0)).hasSize(4).containsOnly("short-path");
         assertThat(mesh.effects(0, RoutingEffect.CreateOrigin.class)).isEmpty();
-        assertThat(mesh.facts(0).refusesShortPaths()).isTrue();
+        assertThat(mesh.facts(0).heldBack()).contains("--listed");
 
         linkOnly(mesh, 5, 0, 1, 2, 3, 4);
         assertThat(leg(mesh, 1, CircuitPurpose.GENERAL).orElseThrow().hops()).hasSize(3);
-        assertThat(mesh.facts(0).refusesShortPaths()).isFalse();
+        assertThat(mesh.facts(0).heldBack()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BY_RULE, false, HIDDEN, false", "BY_RULE, false, ANONYMOUS, false", "BY_RULE, false, NAMED, true",
+                "BY_RULE, false, ANNOUNCED, true",
+        "BY_RULE, true, HIDDEN, false", "BY_RULE, true, ANONYMOUS, true", "BY_RULE, true, NAMED, true",
+                "BY_RULE, true, ANNOUNCED, true",
+        "NEVER, true, ANONYMOUS, false", "NEVER, false, NAMED, false", "NEVER, true, ANNOUNCED, false",
+                "ALWAYS, false, HIDDEN, true"
+    })
+    void theRuleSaysWhichWorkTakesTheLongestPathThatIsLeft(
+            Shortening setting, boolean closed, Secrecy secrecy, boolean goesOn) {
+        MiniMesh mesh = new MiniMesh(5, 1, List.of(), PathPolicy.DEFAULT.with(setting));
+        mesh.give(0, new RoutingInput.MeshClosed(closed));
+        linkOnly(mesh, 5, 0, 1, 2);
+
+        for (CircuitPurpose purpose :
+                List.of(CircuitPurpose.GENERAL, CircuitPurpose.MIRROR, CircuitPurpose.DIRECTORY)) {
+            assertThat(leg(mesh, 1, purpose, secrecy).map(Path::hops))
+                    .isEqualTo(Optional.of(List.of(id(2), id(1))).filter(_ -> goesOn));
+        }
+        assertThat(mesh.facts(0).heldBack().contains(PathPolicy.ALLOW_SHORTENING))
+                .isEqualTo(!goesOn);
+    }
+
+    @Test
+    void aShortCircuitOfNamedWorkIsReportedAndEndsWhenTheMissingNodesAreBack() {
+        MiniMesh mesh = new MiniMesh(5, 1);
+        linkOnly(mesh, 5, 0, 1);
+        assertThat(leg(mesh, 1, CircuitPurpose.GENERAL, Secrecy.NAMED)).isPresent();
+        long handle = mesh.lentSets(0).getLast().legs().getFirst().handle();
+        assertThat(mesh.facts(0).anonymity()).isEqualTo("reduced anonymity: 2 nodes known, no relay");
+        assertThat(leg(mesh, 1, CircuitPurpose.GENERAL, Secrecy.ANONYMOUS))
+                .as("the spare is not lent")
+                .isEmpty();
+        assertThat(mesh.destroyed()).doesNotContain(handle);
+
+        linkOnly(mesh, 5, 0, 1, 2, 3, 4);
+
+        assertThat(mesh.destroyed()).contains(handle);
+        assertThat(mesh.facts(0).heldBack()).isEmpty();
+    }
+
+    @Test
+    void workThatHasToWaitHearsWhyWithinFourSeconds() {
+        MiniMesh mesh = new MiniMesh(5, 1);
+        linkOnly(mesh, 5, 0, 1, 2);
+
+        mesh.give(0, new RoutingInput.AcquireSet(MiniMesh.asker(1), List.of(id(1)), 3, Set.of()));
+        mesh.pass(4_000);
+
+        assertThat(mesh.refusals(0)).containsExactly("short-path");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, NAMED, true", "true, ANONYMOUS, true", "true, HIDDEN, false", "false, NAMED, false"})
+    void onlyAClosedMeshThatIsLargeReachesANodeThatHasNoOtherPeer(boolean closed, Secrecy secrecy, boolean reached) {
+        MiniMesh mesh = new MiniMesh(26, 1);
+        mesh.give(0, new RoutingInput.MeshClosed(closed));
+        for (int peer = 2; peer < 26; peer++) {
+            mesh.give(1, new RoutingInput.LinkDown(id(peer)));
+            mesh.give(peer, new RoutingInput.LinkDown(id(1)));
+        }
+        mesh.pass(15_000);
+
+        assertThat(leg(mesh, 1, CircuitPurpose.GENERAL, secrecy).map(Path::hops))
+                .isEqualTo(Optional.of(List.of(id(1))).filter(_ -> reached));
     }
 
     @Test
@@ -164,11 +237,24 @@ class FullPathsTest {
 
     /** Asks for a circuit as a fetch or a service does, and waits for the answer. */
     private Optional<Path> leg(MiniMesh mesh, int destination, CircuitPurpose purpose) {
+        return leg(mesh, destination, purpose, purpose.usualSecrecy());
+    }
+
+    private Optional<Path> leg(MiniMesh mesh, int destination, CircuitPurpose purpose, Secrecy secrecy) {
         int before = mesh.lentSets(0).size();
         mesh.give(
                 0,
                 new RoutingInput.AcquireSet(
-                        MiniMesh.asker(++requests), List.of(id(destination)), 1, Set.of(), FareOrder.USUAL, purpose));
+                        MiniMesh.asker(++requests),
+                        List.of(id(destination)),
+                        1,
+                        Set.of(),
+                        FareOrder.USUAL,
+                        purpose,
+                        "",
+                        Optional.empty(),
+                        TransferLeg.NONE,
+                        secrecy));
         mesh.pass(11_000);
         return mesh.lentSets(0).stream()
                 .skip(before)

@@ -19,6 +19,7 @@ import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.Secrecy;
 
 /** Circuits for one transfer, from node 0. */
 class LegSetTest {
@@ -82,7 +83,7 @@ class LegSetTest {
                         "",
                         Optional.empty(),
                         TransferLeg.NONE,
-                        true));
+                        Secrecy.ANNOUNCED));
         mesh.pass(500);
 
         assertThat(relays(mesh.lentSets(0).getLast())).hasSize(6).doesNotContainAnyElementsOf(slow);
@@ -150,7 +151,7 @@ class LegSetTest {
                         "",
                         Optional.empty(),
                         TransferLeg.NONE,
-                        announced));
+                        Secrecy.ofFetch(announced)));
         return mesh.lentSets(0).getLast().legs().getFirst();
     }
 

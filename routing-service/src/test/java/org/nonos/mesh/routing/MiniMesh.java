@@ -35,6 +35,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.routing.path.GuardPolicy;
 import org.nonos.mesh.routing.path.PathPolicy;
+import org.nonos.mesh.routing.path.Shortening;
 import org.nonos.mesh.routing.topology.RelayPins;
 import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.simulation.SimulatedHost;
@@ -52,7 +53,7 @@ final class MiniMesh {
     static final ProofCycles CYCLES = ProofCycles.ofSeconds(60);
     static final RoutingLimits LIMITS = RoutingLimits.DEFAULT;
 
-    static final PathPolicy SHORTENING = PathPolicy.DEFAULT.shortening();
+    static final PathPolicy SHORTENING = PathPolicy.DEFAULT.with(Shortening.ALWAYS);
     private static final long EPOCH_MILLIS = 1_800_000_000_000L;
 
     private final VirtualTime time = new VirtualTime();

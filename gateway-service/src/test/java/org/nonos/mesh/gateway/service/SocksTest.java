@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -378,7 +379,7 @@ class SocksTest {
         try (Socket socket = socks()) {
             assertThat(connect(socket, far(), 80, "")).isZero();
             long deadline = System.nanoTime() + 10_000_000_000L;
-            MeshStream leg = circuits.open(node[3].id, "join-80", "guess", deadline);
+            MeshStream leg = circuits.openNamed(node[3].id, "join-80", "guess", Set.of(), deadline);
             leg.write(new byte[16], 0, 16);
             assertThat(leg.read(deadline)).containsExactly(1);
             assertThat(leg.read(deadline)).isEmpty();

@@ -13,8 +13,7 @@ import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
 
 /**
- * Remembers the full paths that this node has known, so that it does not fall back to shorter ones. Otherwise whoever can stop
- * relays, or cut this node's links, could watch its circuits arrive without a relay.
+ * Remembers the full paths that this node has known, for which {@link ShortPathRule} lets anonymous work wait.
  *
  * <p>The memory is kept for each destination, because a sparse mesh may never have offered a full path to some of its nodes, such as
  * a laptop's only peer. The rows follow from the mesh's edges, and do not show where circuits have led.
@@ -48,7 +47,7 @@ public final class FullPaths {
     public FullPaths(PathChooser chooser, PathPolicy policy) {
         this.chooser = chooser;
         this.nodes = chooser.nodes();
-        this.allowShortening = policy.allowShortening();
+        this.allowShortening = policy.shortening() == Shortening.ALWAYS;
     }
 
     /** Reads a row of {@link #TABLE}. A user who allows shorter paths has also told the node to forget the full ones. */
@@ -65,7 +64,7 @@ public final class FullPaths {
     /** Notes a circuit that this node has built. */
     public void built(Path path, CircuitPurpose purpose, PathRequest request, long nowMillis) {
         // A path that passes this node again has three hops even among three nodes.
-        if (!path.isShort() && !namesOrigin(purpose, request) && hasAny(nowMillis)) {
+        if (!path.isShort() && !showsOrigin(purpose, request) && hasAny(nowMillis)) {
             extend(chooser.isSmallMesh() ? SOME_DESTINATIONS : ALL_DESTINATIONS);
         }
     }
@@ -110,21 +109,17 @@ public final class FullPaths {
         }
     }
 
-    /** Returns whether this node refuses a path of fewer than three hops for the request. */
-    public boolean forbidsShortPath(PathRequest request, CircuitPurpose purpose, long nowMillis) {
+    /** Returns whether a short path to the node would hide less than the paths that this node has known. */
+    boolean expectsFullPath(NodeId destination, CircuitPurpose purpose, long nowMillis) {
         return extent != 0
-                && !namesOrigin(purpose, request)
                 && (extent == ALL_DESTINATIONS
                         || mayPassOrigin(purpose)
-                        || destinations.contains(request.destination())
+                        || destinations.contains(destination)
                         || !hasAny(nowMillis));
     }
 
-    /** Returns how many hops the longest path to the node would have now, counting no further than a full path. */
-    public int hopsOffered(NodeId destination, CircuitPurpose purpose, long nowMillis) {
-        if (!chooser.isSmallMesh()) {
-            return Path.FULL_HOPS;
-        }
+    /** Returns how many hops the longest path over signed edges would have now, counting no further than a full path. */
+    int hopsOverEdges(NodeId destination, CircuitPurpose purpose, long nowMillis) {
         PathSurvey survey = new PathSurvey(chooser, nowMillis);
         if (mayPassOrigin(purpose) ? surveyed().anyMatch(survey::hasFullPath) : survey.hasFullPath(destination)) {
             return Path.FULL_HOPS;
@@ -143,7 +138,7 @@ public final class FullPaths {
     }
 
     /** The peer of a reconciliation can tell who asks, whatever the path, and a direct circuit is the user's own choice. */
-    private static boolean namesOrigin(CircuitPurpose purpose, PathRequest request) {
+    static boolean showsOrigin(CircuitPurpose purpose, PathRequest request) {
         return purpose == CircuitPurpose.DIRECT
                 || (purpose == CircuitPurpose.GENERAL && request.traffic() == Traffic.SINGLE);
     }

@@ -1,5 +1,7 @@
 package org.nonos.mesh.routing.path;
 
+import static org.nonos.mesh.routing.path.PathConstraints.NONE;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -21,7 +23,6 @@ import org.nonos.mesh.protocol.text.Plurals;
 public final class LegPaths {
 
     private static final int DRAWS = 4;
-    private static final PathConstraints NONE = PathConstraints.avoiding(Set.of());
 
     private final Set<NodeId> avoid;
     private final int most;

@@ -27,7 +27,8 @@ import org.nonos.mesh.routing.topology.TopologyTable;
  *
  * <p>What else serves, in this order, and each says so: hops that share an introducer, or a network; in a small mesh
  * also a first hop that is no guard, then two hops, then one. In a large mesh none of these serve, for there a
- * destination could bring them about by choosing whom it links with. {@link FullPaths} decides whether a short path is used.
+ * destination could bring them about by choosing whom it links with. {@link ShortPathRule} decides whether a short path is used, and makes
+ * an exception for a large mesh that is closed.
  */
 public final class PathChooser {
 
@@ -83,6 +84,11 @@ public final class PathChooser {
 
     /** Whether or not the last hop is distrusted. To this node itself a path is full, or there is none. */
     Optional<Path> pathTo(Relay last, PathConstraints constraints, long nowMillis) {
+        return pathTo(last, constraints, isSmallMesh(), nowMillis);
+    }
+
+    /** @param mayBeShort whether the longest path is returned where no full one begins at a guard */
+    Optional<Path> pathTo(Relay last, PathConstraints constraints, boolean mayBeShort, long nowMillis) {
         weights.refresh(nowMillis);
         PathDraw paths = new PathDraw(this, last, constraints, nowMillis);
         List<Relay> linked = nodes.linked().stream().filter(paths::isFirst).toList();
@@ -90,7 +96,7 @@ public final class PathChooser {
         Optional<Path> full = kept.isEmpty()
                 ? byDiversity(apart -> paths.full(linked, apart), "")
                 : byDiversity(apart -> first(guards(kept, linked), guard -> paths.full(List.of(guard), apart)), "");
-        if (full.isPresent() || !isSmallMesh()) {
+        if (full.isPresent() || !mayBeShort) {
             return full;
         }
         return byDiversity(apart -> paths.full(linked, apart), "the first hop is no kept guard")

@@ -16,6 +16,8 @@ import org.nonos.mesh.protocol.identity.NodeId;
 public record PathConstraints(
         Set<NodeId> avoid, Set<NodeId> avoidFirst, Set<NodeId> avoidMiddle, int fare, Set<NodeId> secondHops) {
 
+    static final PathConstraints NONE = avoiding(Set.of());
+
     public PathConstraints {
         avoid = Set.copyOf(avoid);
         avoidFirst = Set.copyOf(avoidFirst);

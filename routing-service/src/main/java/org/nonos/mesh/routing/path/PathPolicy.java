@@ -13,7 +13,7 @@ package org.nonos.mesh.routing.path;
  * @param branchShare most that one branch of introducers may have, where there are enough branches; 0.15
  * @param smallMeshNodes in a mesh of fewer nodes shorter paths, and first hops that are no kept guards, serve and say
  *     so; in a larger one there is no path then; 24
- * @param allowShortening whether a short path also serves where this node has known a full one; false
+ * @param shortening says which work may take a short path where this node has known a full one
  */
 public record PathPolicy(
         double bandwidthExponent,
@@ -24,9 +24,10 @@ public record PathPolicy(
         double nodeShare,
         double branchShare,
         int smallMeshNodes,
-        boolean allowShortening) {
+        Shortening shortening) {
 
-    public static final PathPolicy DEFAULT = new PathPolicy(0.75, 20, 65_536, 0.25, 0.25, 0.05, 0.15, 24, false);
+    public static final PathPolicy DEFAULT =
+            new PathPolicy(0.75, 20, 65_536, 0.25, 0.25, 0.05, 0.15, 24, Shortening.BY_RULE);
 
     public static final String ALLOW_SHORTENING = "mesh.routing.path.allow-shortening";
 
@@ -41,8 +42,8 @@ public record PathPolicy(
         require("small-mesh-nodes", smallMeshNodes, 2, 1_000_000);
     }
 
-    /** Returns the same policy for a user who accepts short paths. */
-    public PathPolicy shortening() {
+    /** Returns the same policy with another choice of the work that may take short paths. */
+    public PathPolicy with(Shortening chosen) {
         return new PathPolicy(
                 bandwidthExponent,
                 medianCap,
@@ -52,7 +53,7 @@ public record PathPolicy(
                 nodeShare,
                 branchShare,
                 smallMeshNodes,
-                true);
+                chosen);
     }
 
     private static void require(String name, double value, double least, double most) {

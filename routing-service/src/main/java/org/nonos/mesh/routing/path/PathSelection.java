@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Clocks;
@@ -55,12 +56,14 @@ public final class PathSelection {
     /**
      * The relays of a new circuit.
      *
+     * @param mayBeShort whether the longest path is drawn where there is no full one
      * @param failed where circuits for this request failed
      * @param present the paths of all circuits that there are
      */
     public Optional<Path> choose(
             PathRequest request,
             CircuitPurpose purpose,
+            boolean mayBeShort,
             int fare,
             Set<NodeId> failed,
             Collection<Path> present,
@@ -81,15 +84,16 @@ public final class PathSelection {
                 ? Set.of()
                 : guards.avoidedFor(request.destination(), nowMillis);
         BiFunction<Relay, PathConstraints, Optional<Path>> find = (last, wanted) -> {
+            Function<PathConstraints, Optional<Path>> draw = each -> chooser.pathTo(last, each, mayBeShort, nowMillis);
             PathConstraints constraints = wanted.paying(fare);
             PathConstraints unblocked = constraints.avoidingToo(blocking);
             PathConstraints most = unblocked.avoidingToo(failed);
             PathConstraints careful = most.avoidingToo(suspected);
-            Optional<Path> untried = best(Optional.empty(), last, List.of(careful.sparing(busy), careful), nowMillis);
+            Optional<Path> untried = best(Optional.empty(), List.of(careful.sparing(busy), careful), draw);
             // A blocking guard makes honest relays look dead, so they get another chance before that guard does.
             List<PathConstraints> laxer =
                     blocking.isEmpty() ? List.of(most, constraints) : List.of(most, unblocked, constraints);
-            return untried.filter(PathChooser::lacksBranchesAtMost).or(() -> best(untried, last, laxer, nowMillis));
+            return untried.filter(PathChooser::lacksBranchesAtMost).or(() -> best(untried, laxer, draw));
         };
 
         Predicate<NodeId> hasFailed = node -> failed.contains(node) || suspected.contains(node);
@@ -165,10 +169,11 @@ public final class PathSelection {
     }
 
     /** The first full path, or else the longest of all. */
-    private Optional<Path> best(Optional<Path> soFar, Relay last, List<PathConstraints> each, long nowMillis) {
+    private static Optional<Path> best(
+            Optional<Path> soFar, List<PathConstraints> each, Function<PathConstraints, Optional<Path>> draw) {
         Optional<Path> best = soFar;
         for (PathConstraints constraints : each) {
-            Optional<Path> found = chooser.pathTo(last, constraints, nowMillis);
+            Optional<Path> found = draw.apply(constraints);
             if (found.isPresent() && !found.get().reduced()) {
                 return found;
             }

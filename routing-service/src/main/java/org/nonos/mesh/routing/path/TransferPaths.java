@@ -1,5 +1,7 @@
 package org.nonos.mesh.routing.path;
 
+import static org.nonos.mesh.routing.path.PathConstraints.NONE;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +27,6 @@ public final class TransferPaths {
 
     /** Smaller gains are within the error of probes, and do not replace a random draw. */
     private static final double MIN_GAIN = 1.1;
-
-    private static final PathConstraints NONE = PathConstraints.avoiding(Set.of());
 
     private final PathChooser chooser;
     private final Map<Long, Map<Integer, Path>> transfers = new BoundedMap<>(MAX_TRANSFERS);

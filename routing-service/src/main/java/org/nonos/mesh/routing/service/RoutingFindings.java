@@ -8,7 +8,6 @@ import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.routing.RoutingFacts;
 import org.nonos.mesh.routing.path.BlockingGuards.Blocker;
 import org.nonos.mesh.routing.path.PathChooser;
-import org.nonos.mesh.routing.path.PathPolicy;
 
 /** What the operator should know of routing, by the facts. */
 final class RoutingFindings {
@@ -60,13 +59,11 @@ final class RoutingFindings {
                         "This improves as nodes from more networks join. Until then, assume that a relay can"
                                 + " tell which requests are yours."));
         findings.when(
-                facts.refusesShortPaths(),
+                !facts.heldBack().isEmpty(),
                 Finding.warning(
                         "ROUTING-NO-FULL-PATH",
-                        "This node has known a full path, so it refuses circuits with fewer than two relays.",
-                        "Bring the missing nodes back. If the mesh has shrunk for good, set "
-                                + PathPolicy.ALLOW_SHORTENING
-                                + "=true and restart the node; other nodes can then tell which requests are yours."));
+                        "Some work is waiting. " + facts.heldBack(),
+                        "Bring the missing nodes back, and the work goes on by itself. On a shorter path, other nodes can tell which requests are yours."));
         int worst = facts.guards().worstCompletionPercent();
         findings.when(
                 worst < GUARD_NOTICE_PERCENT,

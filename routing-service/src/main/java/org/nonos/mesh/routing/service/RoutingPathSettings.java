@@ -1,6 +1,8 @@
 package org.nonos.mesh.routing.service;
 
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.routing.path.PathPolicy;
+import org.nonos.mesh.routing.path.Shortening;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /** {@code mesh.routing.path.*}; meanings and ranges stand at {@link PathPolicy}. */
@@ -13,7 +15,7 @@ public record RoutingPathSettings(
         @DefaultValue("0.05") double nodeShare,
         @DefaultValue("0.15") double branchShare,
         @DefaultValue("24") int smallMeshNodes,
-        @DefaultValue("false") boolean allowShortening) {
+        @Nullable Boolean allowShortening) {
 
     PathPolicy toPolicy() {
         return new PathPolicy(
@@ -25,6 +27,13 @@ public record RoutingPathSettings(
                 nodeShare,
                 branchShare,
                 smallMeshNodes,
-                allowShortening);
+                shortening());
+    }
+
+    private Shortening shortening() {
+        if (allowShortening == null) {
+            return Shortening.BY_RULE;
+        }
+        return allowShortening ? Shortening.ALWAYS : Shortening.NEVER;
     }
 }

@@ -40,6 +40,7 @@ import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.CircuitDescription;
@@ -116,7 +117,8 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                         purpose.get(),
                         request.getHostedService(),
                         new TransferLeg(request.getTransfer(), request.getTransferLeg()),
-                        request.getAnnounced(),
+                        Secrecy.ofName(request.getSecrecy())
+                                .orElse(purpose.get().usualSecrecy()),
                         streaming ? Optional.of(reply::early) : Optional.empty(),
                         reply.caller)
                 .thenAccept(reply::last);
@@ -277,7 +279,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                 observer,
                 AnonymityView.newBuilder()
                         .setNodes(facts.nodesKnown())
-                        .setExpectsFullPaths(facts.hasFullPath() || facts.knewFullPath())
+                        .setExpectsFullPaths(facts.hasFullPath() || facts.awaitsFullPath())
                         .setHidesHosts(facts.hasFullPath() && facts.nodesKnown() > PathChooser.FEW_NODES)
                         .build());
     }

@@ -46,6 +46,7 @@ import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.topology.RadiusRule;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.LentCircuit;
@@ -145,13 +146,13 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
             CircuitPurpose purpose,
             String hostedService,
             TransferLeg place,
-            boolean announced,
+            Secrecy secrecy,
             Optional<Ask<Decoded<LentCircuit>>> early,
             Caller caller) {
         return lend(
                 caller,
                 ask -> new RoutingInput.AcquireSet(
-                        ask, destinations, legs, avoid, fare, purpose, hostedService, early, place, announced));
+                        ask, destinations, legs, avoid, fare, purpose, hostedService, early, place, secrecy));
     }
 
     /** What comes for a caller that has gone is not delivered, and so free again. */
@@ -211,6 +212,7 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
         }
         give(new RoutingInput.LinksUnknown());
         give(new RoutingInput.Hidden(identity.getHidden()));
+        give(new RoutingInput.MeshClosed(identity.getClosed()));
     }
 
     private void begin(NodeId self) {

@@ -379,6 +379,7 @@ class PathChooserTest {
                 .choose(
                         PathRequest.single(id(DESTINATION), Set.of()),
                         CircuitPurpose.GENERAL,
+                        true,
                         0,
                         failed,
                         List.of(),

@@ -107,7 +107,7 @@ abstract class Follower {
         folders = new FolderTable(
                 table,
                 subject -> new FolderSource.Labels(this, new TypedLabel(reportsOf(machine.zone), subject)),
-                subject -> ReportBoard.of(reportsOf(machine.zone), subject));
+                (subject, listed) -> ReportBoard.of(reportsOf(machine.zone), subject, listed));
         view = new FollowListAccess(context, reportsOf(machine.zone), table, folders);
     }
 

@@ -14,10 +14,10 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param readableBytes content that may be read already, from the beginning
  * @param failure a sentence, or null
  * @param endedAtMillis null while it runs
- * @param anonymity says "2 of 3 legs" when there are fewer than wanted
+ * @param anonymity says "2 of 3 legs" when there are fewer than wanted, and explains a wait for a path
  * @param path of the first leg
  * @param fare {@code fare N} or {@code free}, optionally followed by a colon and a reason; empty while unknown
- * @param waitingFor slot, holder or room; null unless it waits
+ * @param waitingFor slot, holder, room or path; null unless it waits
  * @param reusedBytes content that was copied from a previous version instead of being fetched
  * @param servedBytes content that this node served to others during the fetch
  * @param patchBytes the size of the patches that are fetched instead of the capsule, or 0
@@ -80,6 +80,7 @@ public record TransferJson(
         SLOT,
         HOLDER,
         ROOM,
+        PATH,
         UNKNOWN
     }
 

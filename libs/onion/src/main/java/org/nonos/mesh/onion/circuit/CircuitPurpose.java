@@ -2,6 +2,7 @@ package org.nonos.mesh.onion.circuit;
 
 import java.util.Arrays;
 import java.util.Optional;
+import org.nonos.mesh.protocol.topology.Secrecy;
 
 /**
  * What a circuit is for, as its user tells routing. All but {@link #GENERAL} serve hidden services and zones: such a circuit is built for
@@ -39,6 +40,15 @@ public enum CircuitPurpose {
         return Arrays.stream(values())
                 .filter(purpose -> purpose.code.equals(code))
                 .findFirst();
+    }
+
+    /** Returns the secrecy of work that states none. A directory is taken for that of a hidden service. */
+    public Secrecy usualSecrecy() {
+        return switch (this) {
+            case CLIENT_RENDEZVOUS, SERVICE_RENDEZVOUS, CLIENT_INTRODUCTION, SERVICE_INTRODUCTION, DIRECTORY ->
+                Secrecy.HIDDEN;
+            case GENERAL, MIRROR, DIRECT -> Secrecy.ANONYMOUS;
+        };
     }
 
     /** Whether others choose the destination, and would recognise the origin by the nodes that it refuses. */

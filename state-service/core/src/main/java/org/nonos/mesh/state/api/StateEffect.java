@@ -18,6 +18,7 @@ import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.message.SwarmOffer;
 
@@ -45,10 +46,9 @@ public sealed interface StateEffect {
     /**
      * Opens streams for one transfer, over circuits that have as little in common as can be.
      *
-     * @param announced whether the fetch is public, and so must not share circuits with unlisted ones
+     * @param secrecy decides which circuits the legs may share, and whether they may take a short path
      */
-    record OpenLegs(List<LegOpening> legs, List<NodeId> avoid, FareOrder fare, boolean announced)
-            implements StateEffect {
+    record OpenLegs(List<LegOpening> legs, List<NodeId> avoid, FareOrder fare, Secrecy secrecy) implements StateEffect {
         public OpenLegs {
             legs = List.copyOf(legs);
             avoid = List.copyOf(avoid);

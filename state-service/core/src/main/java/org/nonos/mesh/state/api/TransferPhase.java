@@ -6,7 +6,9 @@ public enum TransferPhase {
     ACTIVE(""),
     WAITING_FOR_SLOT("slot"),
     WAITING_FOR_HOLDER("holder"),
-    WAITING_FOR_ROOM("room");
+    WAITING_FOR_ROOM("room"),
+    /** Routing has only a path that is too short for this fetch. */
+    WAITING_FOR_PATH("path");
 
     private final String waitingFor;
 

@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
@@ -36,7 +37,7 @@ public final class HolderInquiries {
         StreamMessage offer = new StreamMessage.OfferRecords(
                 1, List.of(new StreamMessage.Offered(StreamMessage.Records.HOLDERS, input.encoded())));
         inquiry(List.of(offer), nowMillis + OFFER_MILLIS, HolderInquiries::isTaken, input.ask(), out)
-                .ifPresent(it -> it.startAnonymously(input.node(), out));
+                .ifPresent(it -> it.startOnLeg(input.node(), Secrecy.ANONYMOUS, out));
     }
 
     private static boolean isTaken(List<StreamMessage> replies) {
@@ -62,7 +63,7 @@ public final class HolderInquiries {
                         places.get(i).shard()))
                 .toList();
         inquiry(requests, nowMillis + AUDIT_MILLIS, replies -> areCorrect(capsule, places, replies), input.ask(), out)
-                .ifPresent(it -> it.startOnLeg(input.node(), true, out));
+                .ifPresent(it -> it.startOnLeg(input.node(), Secrecy.ANNOUNCED, out));
     }
 
     /** The last chunk is always among them, because an unfinished copy most likely lacks it. */

@@ -13,6 +13,7 @@ import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.state.api.StateEffect;
@@ -146,7 +147,7 @@ final class Lookup {
             }
         });
         open.put(node, inquiry);
-        inquiry.startOnLeg(node, announced, out);
+        inquiry.startOnLeg(node, Secrecy.ofFetch(announced), out);
     }
 
     private void take(StreamMessage first, StreamMessage second, Effects<StateEffect> out) {

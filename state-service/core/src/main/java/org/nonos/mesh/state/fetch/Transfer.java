@@ -718,6 +718,10 @@ public final class Transfer implements Leg.User {
                 legs.anonymity(state == TransferState.DONE),
                 legs.infos(),
                 legs.fare(),
-                state == TransferState.RUNNING ? turn.phase() : TransferPhase.ACTIVE);
+                state == TransferState.RUNNING ? phase() : TransferPhase.ACTIVE);
+    }
+
+    private TransferPhase phase() {
+        return turn.mayOpenLegs() && legs.awaitsPath() ? TransferPhase.WAITING_FOR_PATH : turn.phase();
     }
 }

@@ -16,6 +16,7 @@ import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.text.Plurals;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.LegInfo;
 import org.nonos.mesh.state.api.LegState;
@@ -57,6 +58,7 @@ final class TransferLegs {
     private final FareOrder fare;
     private final Transfer.Parts parts;
     private final Leg.User user;
+    private final PathWait pathWait = new PathWait();
     private final List<Leg> legs = new ArrayList<>();
     private final Map<NodeId, Integer> failures = new HashMap<>();
     private final Set<NodeId> failedThisAttempt = new HashSet<>();
@@ -117,7 +119,7 @@ final class TransferLegs {
             return true;
         }
         Set<NodeId> holders = holders();
-        if (live().isEmpty() && roundsOver(holders) >= parts.timing().fetchRounds()) {
+        if (live().isEmpty() && roundsOver(holders) >= parts.timing().fetchRounds() && !pathWait.goesOn(nowMillis)) {
             return false;
         }
         if (live().isEmpty()
@@ -274,7 +276,7 @@ final class TransferLegs {
         }
         forgetOldest();
         if (!openings.isEmpty()) {
-            out.add(new OpenLegs(openings, List.copyOf(avoid), fare, isAnnounced()));
+            out.add(new OpenLegs(openings, List.copyOf(avoid), fare, Secrecy.ofFetch(isAnnounced())));
         }
     }
 
@@ -330,6 +332,7 @@ final class TransferLegs {
         leg.brought();
         parts.ranking().served(leg.holder());
         failures.clear();
+        pathWait.end();
         denials.remove(leg.holder());
         emptyRounds = 0;
         if (leg.shards() == 1) {
@@ -339,7 +342,16 @@ final class TransferLegs {
 
     /** A leg is gone; another takes its place, soon if this one was of use, and at once if there is none but it. */
     void lost(Leg leg, String reason, long nowMillis, Effects<StateEffect> out) {
-        trouble = reason;
+        if (pathWait.legEnded(reason, nowMillis)) {
+            // The holders were not to blame for the time without a path.
+            failures.clear();
+        }
+        trouble = pathWait.reason().orElse(reason);
+        if (pathWait.goesOn(nowMillis) && open().isEmpty()) {
+            // Routing has waited before it refused, so the next request needs no pause.
+            fruitlessAttempts = 0;
+            attemptAtMillis = nowMillis;
+        }
         if (direct.lost(leg)) {
             leg.close(LegState.LOST, out);
             attemptAtMillis = nowMillis;
@@ -423,6 +435,11 @@ final class TransferLegs {
         return select(leg -> leg.isLive() && leg.holder().equals(holder));
     }
 
+    /** Returns whether no leg is open because routing has only paths that are too short for this fetch. */
+    boolean awaitsPath() {
+        return pathWait.reason().isPresent() && open().isEmpty();
+    }
+
     /** Why {@link #maintain} has given up, and what to do. */
     String failure(String remedy) {
         if (isHeldByNobody() && offering().stream().anyMatch(parts.ranking()::isBanned)) {
@@ -438,6 +455,9 @@ final class TransferLegs {
     String anonymity(boolean done) {
         if (direct.isChosen()) {
             return DirectLegs.anonymity(legs);
+        }
+        if (awaitsPath() && !done) {
+            return pathWait.reason().orElseThrow() + ".";
         }
         List<Leg> known = legs.stream()
                 .filter(leg -> !leg.way().path().isEmpty() && (leg.isLive() || live().isEmpty()))

@@ -51,7 +51,7 @@ public final class TransferSlots {
         switch (phase) {
             case ACTIVE -> active.add(transferId);
             case WAITING_FOR_ROOM -> waitingForRoom.add(transferId);
-            case WAITING_FOR_SLOT, WAITING_FOR_HOLDER -> {}
+            case WAITING_FOR_SLOT, WAITING_FOR_HOLDER, WAITING_FOR_PATH -> {}
         }
     }
 

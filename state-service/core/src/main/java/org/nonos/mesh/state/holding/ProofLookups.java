@@ -13,6 +13,7 @@ import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
@@ -67,7 +68,7 @@ public final class ProofLookups {
                     nowMillis + TIMEOUT_MILLIS,
                     (replies, effects) -> ended(search, source, replies, effects));
             search.open().put(source, inquiry);
-            inquiry.startOnLeg(source, request.announced(), out);
+            inquiry.startOnLeg(source, Secrecy.ofFetch(request.announced()), out);
         }
     }
 

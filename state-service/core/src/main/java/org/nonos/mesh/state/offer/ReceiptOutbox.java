@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.retry.Backoff;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.catalogue.Catalogue;
@@ -180,7 +181,7 @@ public final class ReceiptOutbox {
                         nowMillis + Math.min(SETTLE_MILLIS, it.backOff(SPREAD_MILLIS)),
                         (replies, _) -> ended(it, replies, nowMillis))
                 .onlyOver(way -> !way.relays().isEmpty() || knowsProver(receiver, it.receipt))
-                .startAnonymously(receiver, out);
+                .startOnLeg(receiver, Secrecy.HIDDEN, out);
     }
 
     /** A circuit without a relay names the prover, so it may lead only to the other member of a ring of two, who knows anyway. */

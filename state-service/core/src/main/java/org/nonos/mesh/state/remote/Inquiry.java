@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.Way;
 import org.nonos.mesh.state.message.StreamMessage;
@@ -47,16 +48,11 @@ public final class Inquiry implements Sessions.SessionUser {
         session = sessions.open(node, this, out);
     }
 
-    /** Over a circuit of the kind that unlisted fetches use, which carries nothing that names this node. */
-    public void startAnonymously(NodeId node, Effects<StateEffect> out) {
-        startOnLeg(node, false, out);
-    }
-
-    /** @param announced whether it serves a public fetch, and so belongs on the circuits of those */
-    public void startOnLeg(NodeId node, boolean announced, Effects<StateEffect> out) {
+    /** Asks over a circuit of the kind that fetches of this secrecy use. */
+    public void startOnLeg(NodeId node, Secrecy secrecy, Effects<StateEffect> out) {
         session = sessions.register(this);
         out.add(new StateEffect.OpenLegs(
-                List.of(new StateEffect.LegOpening(session, node)), List.of(), FareOrder.USUAL, announced));
+                List.of(new StateEffect.LegOpening(session, node)), List.of(), FareOrder.USUAL, secrecy));
     }
 
     /** The listener is not told. */

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -67,7 +68,7 @@ class AskingByPlaceTest {
         assertThat(reader.requests(GET_MANIFESTS)).isPositive();
         assertThat(reader.seen)
                 .filteredOn(StateEffect.OpenLegs.class::isInstance)
-                .map(effect -> ((StateEffect.OpenLegs) effect).announced())
+                .map(effect -> ((StateEffect.OpenLegs) effect).secrecy() == Secrecy.ANNOUNCED)
                 .containsOnly(!unlisted);
     }
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
@@ -357,7 +358,7 @@ class FetchTest {
         assertThat(List.of(second, third, reader))
                 .flatMap(node -> node.seen)
                 .filteredOn(StateEffect.OpenLegs.class::isInstance)
-                .map(effect -> ((StateEffect.OpenLegs) effect).announced())
+                .map(effect -> ((StateEffect.OpenLegs) effect).secrecy() == Secrecy.ANNOUNCED)
                 .containsExactly(true, false, false);
     }
 

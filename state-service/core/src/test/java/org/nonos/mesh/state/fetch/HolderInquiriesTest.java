@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.SimulatedMesh;
@@ -85,7 +86,7 @@ class HolderInquiriesTest {
         assertThat(other.seen).anyMatch(gossips);
         assertThat(publisher.seen)
                 .noneMatch(gossips)
-                .anyMatch(it -> it instanceof StateEffect.OpenLegs legs && !legs.announced());
+                .anyMatch(it -> it instanceof StateEffect.OpenLegs legs && legs.secrecy() == Secrecy.ANONYMOUS);
         assertThat(mesh.agree()).isTrue();
     }
 }

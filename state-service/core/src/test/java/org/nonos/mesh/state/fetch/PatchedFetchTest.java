@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.proof.attached.TrapdoorKey;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.PatchName;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.SimulatedMesh;
@@ -133,7 +134,8 @@ class PatchedFetchTest {
 
         assertThat(follower.files()).containsOnlyKeys(first, second);
         assertThat(follower.seen).noneMatch(StateEffect.Gossip.class::isInstance);
-        assertThat(follower.seen).noneMatch(it -> it instanceof StateEffect.OpenLegs legs && legs.announced());
+        assertThat(follower.seen)
+                .noneMatch(it -> it instanceof StateEffect.OpenLegs legs && legs.secrecy() == Secrecy.ANNOUNCED);
         assertThat(follower.transferCount()).isEqualTo(2);
         assertThat(follower.transfer().progress().patchBytes()).isEqualTo(publisher.content(lastPatch).length);
         assertThat(follower.transfer().holders()).containsExactly(publisher.id());

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.gateway.FeeViews;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.gateway.GatewayGrpc;
 import org.nonos.mesh.local.routing.AcquireResponse;
@@ -27,6 +28,7 @@ import org.nonos.mesh.local.shared.StreamOpen;
 import org.nonos.mesh.local.shared.StreamOpened;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.state.api.StateEffect.LegOpening;
 import org.nonos.mesh.state.api.StateEffect.OpenLegs;
 import org.nonos.mesh.state.api.StateInput;
@@ -96,7 +98,7 @@ public final class FarStreams {
                 .setLegs(legs.size())
                 .setPurpose(purpose)
                 .setFare(FeeViews.view(open.fare()))
-                .setAnnounced(open.announced())
+                .setSecrecy(open.secrecy().name())
                 .addAllAvoid(open.avoid().stream().map(FarStreams::bytes).toList())
                 .build();
         RoutingGrpc.RoutingStub routing =
@@ -143,7 +145,11 @@ public final class FarStreams {
         public void onError(Throwable error) {
             Status status = Status.fromThrowable(error);
             String why = status.getDescription();
-            giveUp("no circuit to a holder: " + (why == null ? status.getCode().name() : why));
+            boolean isShort = LayerRefusal.in(error)
+                    .filter(it -> it.code().equals(Secrecy.SHORT_PATH))
+                    .isPresent();
+            giveUp("no circuit to a holder: " + (isShort ? Secrecy.SHORT_PATH + ": " : "")
+                    + (why == null ? status.getCode().name() : why));
         }
 
         private void giveUp(String reason) {

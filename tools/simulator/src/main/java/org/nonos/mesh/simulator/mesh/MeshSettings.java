@@ -9,6 +9,7 @@ import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.path.PathPolicy;
+import org.nonos.mesh.routing.path.Shortening;
 import org.nonos.mesh.trust.fee.FeeSettings;
 
 /**
@@ -71,7 +72,7 @@ record MeshSettings(
                 radiusRule,
                 maxRecords,
                 fees,
-                paths.shortening(),
+                paths.with(Shortening.ALWAYS),
                 rings,
                 verdicts);
     }

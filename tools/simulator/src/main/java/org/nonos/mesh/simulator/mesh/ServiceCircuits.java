@@ -8,8 +8,10 @@ import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.SharedCircuitLimits;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.rendezvous.StreamRoute;
 import org.nonos.mesh.routing.LentCircuit;
@@ -26,7 +28,11 @@ final class ServiceCircuits {
     private final List<Share> shares = new ArrayList<>();
 
     /** Streams with equal keys may share a circuit. */
-    record Key(StreamRoute route, CircuitPurpose purpose, String service) {}
+    record Key(StreamRoute route, CircuitPurpose purpose, Secrecy secrecy, String service) {
+        Key(StreamRoute route, CircuitPurpose purpose, String service) {
+            this(route, purpose, purpose.usualSecrecy(), service);
+        }
+    }
 
     ServiceCircuits(SimulatedNode node) {
         this.node = node;
@@ -51,7 +57,10 @@ final class ServiceCircuits {
                             route.avoid(),
                             FareOrder.USUAL,
                             wanted.purpose(),
-                            route.hostedService()));
+                            route.hostedService(),
+                            Optional.empty(),
+                            TransferLeg.NONE,
+                            wanted.secrecy()));
         } else {
             stream.ended("this node holds as many circuits as it may");
         }

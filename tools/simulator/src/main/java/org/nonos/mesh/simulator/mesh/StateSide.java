@@ -23,6 +23,7 @@ import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -160,14 +161,14 @@ final class StateSide {
                 acquire(new Session(session, peer));
                 loop.tell(new StateInput.SessionOpened(session, Way.UNKNOWN));
             }
-            case StateEffect.OpenLegs(var legs, List<NodeId> avoid, FareOrder fare, boolean announced) ->
+            case StateEffect.OpenLegs(var legs, List<NodeId> avoid, FareOrder fare, Secrecy secrecy) ->
                 acquire(
                         legs.stream()
                                 .map(leg -> new Session(leg.session(), leg.holder()))
                                 .toList(),
                         new HashSet<>(avoid),
                         fare,
-                        announced);
+                        secrecy);
             case StateEffect.SendRequest(long session, byte[] message) ->
                 Optional.ofNullable(sessions.get(session)).ifPresent(it -> send(it, message));
             case StateEffect.CloseSession(long session) ->
@@ -228,7 +229,7 @@ final class StateSide {
                 Set.of()));
     }
 
-    private void acquire(List<Session> legs, Set<NodeId> avoid, FareOrder fare, boolean announced) {
+    private void acquire(List<Session> legs, Set<NodeId> avoid, FareOrder fare, Secrecy secrecy) {
         legs.forEach(leg -> sessions.put(leg.number, leg));
         program.routing(new RoutingInput.AcquireSet(
                 lent -> {
@@ -243,7 +244,7 @@ final class StateSide {
                 "",
                 Optional.empty(),
                 TransferLeg.NONE,
-                announced));
+                secrecy));
     }
 
     private void acquired(List<Session> waiting, Decoded<LentSet> lent) {
@@ -252,7 +253,8 @@ final class StateSide {
                 set.legs().forEach(circuit -> acquired(circuit, waiting));
                 yield "routing had no circuit for this leg: " + set.disjointness();
             }
-            case Decoded.Refused<LentSet>(String _, String sentence) -> "no circuit to a holder: " + sentence;
+            case Decoded.Refused<LentSet>(String code, String sentence) ->
+                "no circuit to a holder: " + code + ": " + sentence;
         };
         waiting.stream()
                 .filter(leg -> sessions.remove(leg.number) != null)

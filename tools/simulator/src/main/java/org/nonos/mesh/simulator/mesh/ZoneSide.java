@@ -129,9 +129,9 @@ final class ZoneSide implements ZoneNetwork, HiddenServices {
     public ZoneConnection open(Destination destination, Isolation isolation) throws IOException {
         return switch (destination) {
             case Destination.Directory(NodeId id) ->
-                new ZoneStream(node, tasks, routeTo(id, isolation), CircuitPurpose.DIRECTORY);
+                new ZoneStream(node, tasks, routeTo(id, isolation), CircuitPurpose.DIRECTORY, isolation.secrecy());
             case Destination.Mirror(NodeId id) ->
-                new ZoneStream(node, tasks, routeTo(id, isolation), CircuitPurpose.MIRROR);
+                new ZoneStream(node, tasks, routeTo(id, isolation), CircuitPurpose.MIRROR, isolation.secrecy());
             case Destination.Owner _ -> throw new IOException("simulated owners serve nothing");
         };
     }

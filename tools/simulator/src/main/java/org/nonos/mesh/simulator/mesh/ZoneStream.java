@@ -10,6 +10,7 @@ import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
 import org.nonos.mesh.apps.sharing.zone.remote.ZoneConnection;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.rendezvous.StreamEffect;
 import org.nonos.mesh.rendezvous.StreamRoute;
 
@@ -25,13 +26,17 @@ final class ZoneStream implements ZoneConnection {
     private final Mailbox<Optional<ZoneReply>> replies;
     private final ServiceStream stream = new ServiceStream(0, _ -> {});
 
-    ZoneStream(SimulatedNode node, Coroutines tasks, StreamRoute route, CircuitPurpose purpose) {
+    ZoneStream(SimulatedNode node, Coroutines tasks, StreamRoute route, CircuitPurpose purpose, Secrecy secrecy) {
         this.node = node;
         this.replies = tasks.newMailbox();
         stream.divert(
                 message -> replies.put(node.network().zoneMessages().reply(message)),
                 () -> replies.put(Optional.empty()));
-        node.after(0, () -> node.program().circuits().open(new ServiceCircuits.Key(route, purpose, SERVICE), stream));
+        node.after(
+                0,
+                () -> node.program()
+                        .circuits()
+                        .open(new ServiceCircuits.Key(route, purpose, secrecy, SERVICE), stream));
     }
 
     @Override

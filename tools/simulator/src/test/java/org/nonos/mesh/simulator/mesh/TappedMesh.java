@@ -101,7 +101,7 @@ final class TappedMesh implements Tap {
                 usesVanguards ? request.hostedService() : "",
                 request.early(),
                 request.place(),
-                request.announced());
+                request.secrecy());
     }
 
     @Override

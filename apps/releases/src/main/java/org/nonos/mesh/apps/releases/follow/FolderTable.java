@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,7 +43,7 @@ public final class FolderTable {
 
     private final FollowParts parts;
     private final Function<WriterRequest.Subject, LabelSource> labels;
-    private final Function<WriterRequest.Subject, ReportBoard> boards;
+    private final BiFunction<WriterRequest.Subject, Boolean, ReportBoard> boards;
     private final Map<String, Session> sessions = new ConcurrentHashMap<>();
     private final long openedAtMillis;
     private volatile boolean running;
@@ -50,7 +51,7 @@ public final class FolderTable {
     public FolderTable(
             FollowTable table,
             Function<WriterRequest.Subject, LabelSource> labels,
-            Function<WriterRequest.Subject, ReportBoard> boards) {
+            BiFunction<WriterRequest.Subject, Boolean, ReportBoard> boards) {
         this.parts = table.parts();
         this.labels = labels;
         this.boards = boards;
@@ -123,7 +124,7 @@ public final class FolderTable {
                 it.follow().retire();
             }
         });
-        ReportBoard board = boards.apply(subject);
+        ReportBoard board = boards.apply(subject, follow.spec().terms().listed());
         Session session = new Session(
                 follow,
                 new FollowLoops<>(follow.parts, follow),

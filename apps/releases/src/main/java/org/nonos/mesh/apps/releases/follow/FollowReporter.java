@@ -94,6 +94,7 @@ public final class FollowReporter {
                 .submit(
                         PREFIX + spec.name().text(),
                         new ReportedLabel(link, spec.name().label()),
+                        spec.terms().listed(),
                         report,
                         nextInMillis);
     }

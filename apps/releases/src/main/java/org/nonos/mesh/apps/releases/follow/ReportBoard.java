@@ -37,13 +37,13 @@ public interface ReportBoard extends FollowReports.Sender {
         return false;
     }
 
-    static ReportBoard of(ReportService reports, WriterRequest.Subject subject) {
+    static ReportBoard of(ReportService reports, WriterRequest.Subject subject, boolean listed) {
         String follow = FollowJson.folderName(subject.jobId());
         Supplier<ReportedLabel> label = () -> reports.labelOf(subject.target());
         return new ReportBoard() {
             @Override
             public Optional<String> send(FollowSpec spec, FollowerReport report, OptionalLong nextInMillis) {
-                return reports.sender().submit(follow, label.get(), report, nextInMillis);
+                return reports.sender().submit(follow, label.get(), listed, report, nextInMillis);
             }
 
             @Override
@@ -58,26 +58,34 @@ public interface ReportBoard extends FollowReports.Sender {
 
             @Override
             public Optional<Reading> read() {
-                return readCounted(reports, label, follow, target -> ReportReader.isolationOf(target.zone()));
+                return readCounted(
+                        reports,
+                        label,
+                        follow,
+                        target -> listed ? circuitsOfFollow(target, true) : ReportReader.isolationOf(target.zone()));
             }
         };
     }
 
     /** A hidden follow reads over circuits of its own, so that no store can connect it with the user's questions. */
     static Optional<String> refuserOf(
-            ReportService reports, Supplier<ReportedLabel> label, String follow, Bytes32 capsule) {
+            ReportService reports, Supplier<ReportedLabel> label, FollowSpec spec, String follow, Bytes32 capsule) {
         return readCounted(
                         reports,
                         label,
                         follow,
-                        target -> Isolation.of("follow-reports", target.zone().hash())
-                                .withVanguards())
+                        target -> circuitsOfFollow(target, spec.terms().listed()))
                 .flatMap(reading -> reading.all().stream()
                         .filter(it -> !it.header().slot().equals(reading.own()))
                         .map(ReportKey.Opened::report)
                         .filter(it -> it.details().refused() == FollowerDetails.brief(capsule))
                         .map(FollowerReport::name)
                         .findFirst());
+    }
+
+    private static Isolation circuitsOfFollow(ReportedLabel target, boolean listed) {
+        return Isolation.ofFollow("follow-reports", target.zone().hash(), listed)
+                .withVanguards();
     }
 
     private static Optional<Reading> readCounted(

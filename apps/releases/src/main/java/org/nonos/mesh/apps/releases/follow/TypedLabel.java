@@ -70,7 +70,7 @@ public final class TypedLabel implements LabelSource {
 
     @Override
     public Optional<String> refuserOf(FollowSpec spec, String sender, Bytes32 capsule) {
-        return ReportBoard.refuserOf(reports, () -> reports.labelOf(subject.target()), sender, capsule);
+        return ReportBoard.refuserOf(reports, () -> reports.labelOf(subject.target()), spec, sender, capsule);
     }
 
     private static Resolution.Pending pending(Resolution name) {

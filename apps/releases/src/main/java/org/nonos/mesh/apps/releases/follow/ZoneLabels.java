@@ -62,7 +62,7 @@ public record ZoneLabels(NodeRoles roles, ReportService reports) implements Labe
     @Override
     public Optional<String> refuserOf(FollowSpec spec, String sender, Bytes32 capsule) {
         return ReportBoard.refuserOf(
-                reports, () -> new ReportedLabel(linkOf(spec), spec.name().label()), sender, capsule);
+                reports, () -> new ReportedLabel(linkOf(spec), spec.name().label()), spec, sender, capsule);
     }
 
     @Override
@@ -91,9 +91,8 @@ public record ZoneLabels(NodeRoles roles, ReportService reports) implements Labe
 
     static FoundZone find(NodeRoles roles, ZoneLink link, boolean listed, boolean recheck) {
         // A public fetch can reveal whose lookup preceded it, so listed follows have their own circuits.
-        Isolation isolation = Isolation.of(
-                        listed ? "listed-follow" : "follow", link.address().id().hash())
-                .withVanguards();
+        Isolation isolation =
+                Isolation.ofFollow("follow", link.address().id().hash(), listed).withVanguards();
         return roles.lookup().followed().find(link, false, isolation, recheck);
     }
 

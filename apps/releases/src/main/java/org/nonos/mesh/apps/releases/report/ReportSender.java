@@ -133,12 +133,15 @@ public final class ReportSender {
      * Sends the report if it has changed or a heartbeat is due. This call blocks.
      *
      * @param follow tells this node's follows apart, and stays the same across restarts
+     * @param listed whether the follow announces its copies, so that its reports need not wait for a full path
      * @param nextInMillis is present in the last report of a run, and says how soon the follow counts as silent
      * @return why no other node has the report, or nothing if one has
      */
     public Optional<String> submit(
-            String follow, ReportedLabel target, FollowerReport report, OptionalLong nextInMillis) {
-        return channelOf(new Row(follow, target, 0, installation)).submit(report, nextInMillis);
+            String follow, ReportedLabel target, boolean listed, FollowerReport report, OptionalLong nextInMillis) {
+        Channel channel = channelOf(new Row(follow, target, 0, installation));
+        channel.listed = listed;
+        return channel.submit(report, nextInMillis);
     }
 
     private synchronized Channel channelOf(Row row) {
@@ -198,6 +201,7 @@ public final class ReportSender {
     /** Sends the reports of one follow, one at a time. */
     private final class Channel {
         volatile Row row;
+        volatile boolean listed;
         volatile long sealedAtMillis;
         private Optional<FollowerReport> sent = Optional.empty();
         private Optional<String> problem = Optional.empty();
@@ -302,7 +306,8 @@ public final class ReportSender {
 
         /** A report names this node, so it shares neither circuits nor vanguards with any lookup. */
         private Isolation isolation() {
-            return Isolation.of("report", row.target().zone().hash()).withVanguards();
+            return Isolation.ofFollow("report", row.target().zone().hash(), listed)
+                    .withVanguards();
         }
     }
 

@@ -91,7 +91,7 @@ class ReportsTest extends WithMesh {
     }
 
     private Optional<String> send(String name, State state, Bytes32 wanted) {
-        return reportsOf(reader).sender().submit(name, label, report(name, state, wanted), OptionalLong.empty());
+        return reportsOf(reader).sender().submit(name, label, false, report(name, state, wanted), OptionalLong.empty());
     }
 
     private Optional<String> current(String name) {
@@ -129,7 +129,7 @@ class ReportsTest extends WithMesh {
                 new FollowerDetails(false, false, 0, FollowerDetails.brief(BAD), 0, List.of(), Optional.empty());
         reportsOf(reader)
                 .sender()
-                .submit("a", label, report("a", State.CURRENT, GOOD).with(details), OptionalLong.empty());
+                .submit("a", label, false, report("a", State.CURRENT, GOOD).with(details), OptionalLong.empty());
         AcceptedNodes accepted = reportsOf(owner).reader().accepted();
 
         accepted.change(label, List.of(mirror.id), List.of());
@@ -346,7 +346,7 @@ class ReportsTest extends WithMesh {
             VirtualNode node, String name, State state, FollowerDetails details, OptionalLong nextInMillis) {
         assertThat(reportsOf(node)
                         .sender()
-                        .submit(name, label, report(name, state, GOOD).with(details), nextInMillis))
+                        .submit(name, label, false, report(name, state, GOOD).with(details), nextInMillis))
                 .isEmpty();
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -54,7 +55,7 @@ public final class CircuitConversations {
             // A circuit of its own, since this node names itself on it.
             converse(
                     first.getConversation(),
-                    circuits.open(destination, SERVICE, SERVICE, System.nanoTime() + PATIENCE_NANOS),
+                    circuits.openNamed(destination, SERVICE, SERVICE, Set.of(), System.nanoTime() + PATIENCE_NANOS),
                     List.of(first));
         } catch (StreamFailure e) {
             // As if the other had said no.

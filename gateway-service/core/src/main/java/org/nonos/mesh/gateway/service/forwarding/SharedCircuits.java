@@ -27,6 +27,7 @@ import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.topology.Secrecy;
 
 /**
  * Circuits for streams that this gateway opens itself. Streams of one isolation token to one destination share a
@@ -52,10 +53,19 @@ public final class SharedCircuits {
      * @param hostedService names the vanguards that the circuit uses, such as a hidden service's id; or empty
      */
     public record Key(
-            NodeId destination, CircuitPurpose purpose, String isolation, String hostedService, TransferLeg leg) {
+            NodeId destination,
+            CircuitPurpose purpose,
+            Secrecy secrecy,
+            String isolation,
+            String hostedService,
+            TransferLeg leg) {
 
         public Key(NodeId destination, CircuitPurpose purpose, String isolation, String hostedService) {
-            this(destination, purpose, isolation, hostedService, TransferLeg.NONE);
+            this(destination, purpose, purpose.usualSecrecy(), isolation, hostedService, TransferLeg.NONE);
+        }
+
+        public Key with(Secrecy stated) {
+            return new Key(destination, purpose, stated, isolation, hostedService, leg);
         }
     }
 
@@ -104,9 +114,15 @@ public final class SharedCircuits {
         this.maxStreams = maxStreamsPerCircuit;
     }
 
-    public MeshStream open(NodeId destination, String service, String isolation, long deadlineNanos)
+    /** Opens a stream for work that names this node anyway. */
+    public MeshStream openNamed(
+            NodeId destination, String service, String isolation, Set<NodeId> avoid, long deadlineNanos)
             throws StreamFailure {
-        return open(destination, CircuitPurpose.GENERAL, service, isolation, Set.of(), deadlineNanos);
+        return open(
+                new Key(destination, CircuitPurpose.GENERAL, isolation, "").with(Secrecy.NAMED),
+                service,
+                avoid,
+                deadlineNanos);
     }
 
     /**
@@ -115,17 +131,6 @@ public final class SharedCircuits {
      *
      * @param avoid relays that a new circuit shares only where there is no other way
      */
-    public MeshStream open(
-            NodeId destination,
-            CircuitPurpose purpose,
-            String service,
-            String isolation,
-            Set<NodeId> avoid,
-            long deadlineNanos)
-            throws StreamFailure {
-        return open(new Key(destination, purpose, isolation, ""), service, avoid, deadlineNanos);
-    }
-
     public MeshStream open(Key key, String service, Set<NodeId> avoid, long deadlineNanos) throws StreamFailure {
         long lastBefore = lastShare();
         for (int attempt = 0; ; attempt++) {
@@ -261,6 +266,7 @@ public final class SharedCircuits {
                             .setTransfer(key.leg().transfer())
                             .setTransferLeg(key.leg().number())
                             .setPurpose(key.purpose().code())
+                            .setSecrecy(key.secrecy().name())
                             .addAllAvoid(avoid.stream()
                                     .limit(MAX_AVOIDED)
                                     .map(node -> ByteString.copyFrom(node.toArray()))

@@ -15,7 +15,6 @@ import org.nonos.mesh.gateway.service.stream.BondedStreams;
 import org.nonos.mesh.gateway.service.stream.LegSource;
 import org.nonos.mesh.gateway.service.stream.StreamEnd;
 import org.nonos.mesh.onion.cell.EndReason;
-import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.OnionAddress;
@@ -135,18 +134,14 @@ public final class MeshReach implements SocksServer.Reach {
 
         @Override
         public ByteStream first(long deadlineNanos) throws StreamFailure {
-            return circuits.open(node, ServiceGreeting.nodeService(port), paths.isolation(0), deadlineNanos);
+            return circuits.openNamed(
+                    node, ServiceGreeting.nodeService(port), paths.isolation(0), Set.of(), deadlineNanos);
         }
 
         @Override
         public ByteStream further(int legIndex, Set<NodeId> avoid, long deadlineNanos) throws StreamFailure {
-            return circuits.open(
-                    node,
-                    CircuitPurpose.GENERAL,
-                    ServiceGreeting.nodeServiceLeg(port),
-                    paths.isolation(legIndex),
-                    avoid,
-                    deadlineNanos);
+            return circuits.openNamed(
+                    node, ServiceGreeting.nodeServiceLeg(port), paths.isolation(legIndex), avoid, deadlineNanos);
         }
     }
 

@@ -77,6 +77,7 @@ public final class TransferProgress {
             case SLOT -> "waiting for other fetches";
             case HOLDER -> "looking for a holder";
             case ROOM -> "waiting for room";
+            case PATH -> "waiting for relays";
             case UNKNOWN -> rate + legs(transfer) + sources(transfer);
         };
     }

@@ -124,6 +124,9 @@ public final class CapsuleClient {
     }
 
     private static CallFailure stalled(TransferView transfer) {
+        if (transfer.getWaitingFor().equals("path")) {
+            return CallFailure.conflict(ErrorCodes.CAPSULE_NOT_HELD, transfer.getAnonymity());
+        }
         return transfer.getWaitingFor().equals("room")
                 ? noRoom(
                         "There is no room for the capsule while others are read, served or run. Try again later, or raise mesh.state.storage.quota-bytes.")

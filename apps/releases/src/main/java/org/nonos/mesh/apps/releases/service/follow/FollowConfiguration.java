@@ -91,7 +91,7 @@ public class FollowConfiguration {
         return new FolderTable(
                 follows,
                 subject -> subject.shared() ? new TypedShare(roles, subject) : new TypedLabel(reports, subject),
-                subject -> ReportBoard.of(reports, subject));
+                (subject, listed) -> ReportBoard.of(reports, subject, listed));
     }
 
     @Bean

@@ -116,7 +116,8 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
                         case Destination.Directory(NodeId node) ->
                             circuits.open(
                                     new SharedCircuits.Key(
-                                            node, CircuitPurpose.DIRECTORY, token, vanguardsOf(isolation)),
+                                                    node, CircuitPurpose.DIRECTORY, token, vanguardsOf(isolation))
+                                            .with(isolation.secrecy()),
                                     SERVICE,
                                     avoid,
                                     deadline);
@@ -141,10 +142,8 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
                         isolation,
                         Route.DIRECT,
                         circuits.open(
-                                mirror,
-                                CircuitPurpose.DIRECT,
+                                new SharedCircuits.Key(mirror, CircuitPurpose.DIRECT, token, ""),
                                 SERVICE,
-                                token,
                                 Set.of(),
                                 System.nanoTime() + DIRECT_TIMEOUT_NANOS));
             } catch (StreamFailure e) {
@@ -153,7 +152,12 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
         }
         ByteStream stream = circuits.open(
                 new SharedCircuits.Key(
-                        mirror, CircuitPurpose.MIRROR, token, vanguardsOf(isolation), placeOf(isolation)),
+                        mirror,
+                        CircuitPurpose.MIRROR,
+                        isolation.secrecy(),
+                        token,
+                        vanguardsOf(isolation),
+                        placeOf(isolation)),
                 SERVICE,
                 Set.of(),
                 deadlineNanos);

@@ -2,6 +2,7 @@ package org.nonos.mesh.apps.sharing.zone.remote;
 
 import java.util.Set;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.Secrecy;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
@@ -10,14 +11,22 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * @param leg further legs of one scope take other relays where they can
  * @param direct the mirrors with which chunks are exchanged without relays, by the user's choice
  * @param vanguards names the set of lasting second hops; empty where each circuit draws its own
+ * @param secrecy tells routing whether the work names this node anyway
  */
-public record Isolation(String scope, int leg, Set<NodeId> direct, String vanguards) {
+public record Isolation(String scope, int leg, Set<NodeId> direct, String vanguards, Secrecy secrecy) {
     /** For what a mirror or directory does anyway under its own name. */
-    public static final Isolation PUBLIC = new Isolation("public", 0, Set.of(), "");
+    public static final Isolation PUBLIC = new Isolation("public", 0, Set.of(), "", Secrecy.NAMED);
 
     /** For one role's work on one zone, or with one ticket. */
     public static Isolation of(String role, Bytes32 subject) {
-        return new Isolation(role + "/" + subject.hex(), 0, Set.of(), "");
+        return new Isolation(role + "/" + subject.hex(), 0, Set.of(), "", Secrecy.ANONYMOUS);
+    }
+
+    /** Isolates one role of a follow. A listed follow names its node anyway, and shares no circuit with a hidden one. */
+    public static Isolation ofFollow(String role, Bytes32 zone, boolean listed) {
+        return listed
+                ? new Isolation("listed-" + role + "/" + zone.hex(), 0, Set.of(), "", Secrecy.NAMED)
+                : of(role, zone);
     }
 
     /** For requests that show a ticket and name no zone. */
@@ -31,15 +40,15 @@ public record Isolation(String scope, int leg, Set<NodeId> direct, String vangua
     }
 
     public Isolation withVanguardsOf(Isolation other) {
-        return new Isolation(scope, leg, direct, other.scope);
+        return new Isolation(scope, leg, direct, other.scope, secrecy);
     }
 
     public Isolation withLeg(int number) {
-        return new Isolation(scope, number, direct, vanguards);
+        return new Isolation(scope, number, direct, vanguards, secrecy);
     }
 
     public Isolation directTo(Set<NodeId> mirrors) {
-        return new Isolation(scope, leg, Set.copyOf(mirrors), vanguards);
+        return new Isolation(scope, leg, Set.copyOf(mirrors), vanguards, secrecy);
     }
 
     /** What shared circuits are told apart by. */
