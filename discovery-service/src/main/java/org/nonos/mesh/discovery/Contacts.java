@@ -17,6 +17,7 @@ import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.Carrier;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** The nodes that are known and the links that stand, whichever channel brought them. */
 final class Contacts {
@@ -37,20 +38,27 @@ final class Contacts {
     private final NewsBudget news;
     private final Departures departures;
     private final boolean dialsAnyAddress;
-    private final Outage outage = new Outage();
+    private final DiallablePeers diallable;
+    private final MissedPeers missed;
     private final TokenBucket events = new TokenBucket(5, 50, 0);
     private final Periodic expiry = new Periodic(EXPIRY_CHECK_MILLIS, LARGE_MESH_EXPIRY_CHECK_MILLIS);
+
+    /** This is the newest link's peer, if that link has ended an outage. */
+    private @Nullable NodeId endedOutage;
 
     Contacts(
             SelfStatement self,
             RecordTable table,
             RememberedPeers remembered,
+            DiallablePeers diallable,
             DialPlanner dials,
             Dialler dialler,
             Alarms alarms,
-            DiscoveryLimits limits,
-            boolean dialsAnyAddress) {
-        this.dialsAnyAddress = dialsAnyAddress;
+            DiscoverySettings settings) {
+        DiscoveryLimits limits = settings.limits();
+        this.dialsAnyAddress = settings.dialDistantPrivateAddresses();
+        this.diallable = diallable;
+        this.missed = new MissedPeers(diallable, dials, table, settings.targetLinks());
         this.self = self;
         this.table = table;
         this.remembered = remembered;
@@ -93,6 +101,27 @@ final class Contacts {
         return dials.isProbed(id);
     }
 
+    /** Returns whether this node remembers a link with that one. */
+    boolean isFormerPeer(NodeId id) {
+        RememberedPeer peer = remembered.get(id);
+        return peer != null && peer.lastLinkedAtMillis() > 0;
+    }
+
+    /** Returns whether a link with this node, which is about to come up, shows that an outage is over. */
+    boolean endsOutage(NodeId id) {
+        return missed.endsOutage(id);
+    }
+
+    /** Returns whether this node keeps dialling that one at a steady pace. */
+    boolean isSought(NodeId id, long nowMillis) {
+        return missed.isSought(id, nowMillis);
+    }
+
+    /** Returns whether the link with this node, which has just come up, has ended an outage. */
+    boolean hasEndedOutage(NodeId id) {
+        return id.equals(endedOutage);
+    }
+
     /** Whether a first record is worth passing on: full tables would hand those that they evict to each other without end. */
     boolean hasRoomFor(KnownNode node) {
         return !table.isFull(node.bucket);
@@ -113,10 +142,15 @@ final class Contacts {
         dialler.replan();
     }
 
-    /** It cannot reach this node, and has asked to be dialled. */
-    void dialBack(NodeId id, long nowMillis) {
+    /** Dials a node that is missed or has asked for it, even if there are links enough. */
+    void dialOnce(NodeId id, long nowMillis) {
         dials.once(id, nowMillis);
         dialler.replan();
+    }
+
+    /** A punch has taken the place of any dial, so the link that is about to come up does not show that the node can be dialled. */
+    void punched(NodeId id, long nowMillis) {
+        dials.failed(id, nowMillis);
     }
 
     /** Whether a dial of discovery's own is under way. */
@@ -200,7 +234,7 @@ final class Contacts {
         node.vouch(record.facts().endpoints(), DialScope.ANY);
         changed(node, out);
         remembered.keep(new RememberedPeer(node.id, node.dialEndpoints(), record.encode(), 0), out);
-        dialler.named(record.facts().endpoints());
+        diallable.invited(node.id, record.facts().endpoints(), out);
         if (!isLinked(node.id)) {
             dials.wanted(node.id, now.steadyMillis());
             dialler.replan();
@@ -220,9 +254,13 @@ final class Contacts {
             SourceAddress.resolve(text, host).asOptional().ifPresent(e -> endpoints.add(e.text()));
         }
         String bucket = node == null ? "link" : node.bucket;
+        endedOutage = endsOutage(it.peer()) ? it.peer() : null;
+        if (endedOutage != null) {
+            dials.retryAll(now.steadyMillis());
+        }
         dials.up(it.peer(), new DialPlanner.Link(now.steadyMillis(), host, it.inbound(), endpoints, bucket));
         alarms.linked();
-        outage.linked(now.steadyMillis());
+        missed.linked(it.peer());
         dialler.replan();
         if (node != null) {
             List<String> before = node.dialEndpoints();
@@ -248,6 +286,9 @@ final class Contacts {
                 .ifPresent(first -> node.proven(first.resolve(link.host())));
         if (!node.isGuest() && isWorthRemembering(node.id, link, now)) {
             remember(node, now, out);
+            if (!link.inbound() && dials.isChosen(node.id)) {
+                diallable.dialled(node.id, out);
+            }
         }
     }
 
@@ -265,9 +306,9 @@ final class Contacts {
         remembered.keep(new RememberedPeer(node.id, node.dialEndpoints(), bytes, Math.max(0, now.wallMillis())), out);
     }
 
-    void linkDown(NodeId peer, Clocks now, Effects<DiscoveryEffect> out) {
+    void linkDown(NodeId peer, LinkEnd reason, Clocks now, Effects<DiscoveryEffect> out) {
         dials.down(peer, now.steadyMillis());
-        outage.lost(peer, dials.linkCount() == 0, now.steadyMillis());
+        missed.lost(peer, reason, now.steadyMillis());
         KnownNode node = table.get(peer);
         if (node != null && node.isGuest()) {
             table.remove(peer);
@@ -289,11 +330,12 @@ final class Contacts {
 
     /** The gateway went, or is another: no link of before stands. */
     void dropLinks(Clocks now, Effects<DiscoveryEffect> out) {
-        List.copyOf(dials.linked()).forEach(peer -> linkDown(peer, now, out));
+        List.copyOf(dials.linked()).forEach(peer -> linkDown(peer, LinkEnd.SHUTTING_DOWN, now, out));
         dials.clear();
     }
 
-    void dialFailed(NodeId peer, Clocks now) {
+    void dialFailed(NodeId peer, LinkEnd reason, Clocks now) {
+        missed.failed(peer, reason, now.steadyMillis());
         dials.failed(peer, now.steadyMillis());
         dialler.replan();
     }
@@ -305,13 +347,13 @@ final class Contacts {
             table.removeExpired(now.wallMillis()).forEach(node -> forget(node, out));
             departures.removeExpired(now.wallMillis());
         }
-        outage.due(now.steadyMillis()).forEach(peer -> retry(peer, now));
+        missed.due(dialler::canDial, now.steadyMillis()).forEach(peer -> dialOnce(peer, now.steadyMillis()));
         dialler.work(now.steadyMillis(), out);
     }
 
     long nextMillis(Clocks now) {
         return Math.min(
-                Math.min(outage.nextMillis(), expiry.nextMillis(now.steadyMillis())),
+                Math.min(missed.nextMillis(), expiry.nextMillis(now.steadyMillis())),
                 dialler.nextMillis(now.steadyMillis()));
     }
 }

@@ -186,6 +186,7 @@ final class DialPlanner {
         }
         links.put(peer, link);
         invited.remove(peer);
+        once.remove(peer);
         history(peer).linked();
     }
 

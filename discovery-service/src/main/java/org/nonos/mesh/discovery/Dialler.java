@@ -2,21 +2,18 @@ package org.nonos.mesh.discovery;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.nonos.mesh.discovery.DiscoveryEffect.Count;
 import org.nonos.mesh.discovery.DiscoveryEffect.Dial;
 import org.nonos.mesh.discovery.DiscoveryEffect.Tally;
-import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.core.Effects;
-import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.topology.RollLine;
 
 /** Has the gateway dial whom the {@link DialPlanner} chooses, out of those that are known or remembered. */
 final class Dialler {
@@ -24,27 +21,33 @@ final class Dialler {
     /** Planning may look at the whole table, so a flood of news must not make it happen for each of them. */
     static final long PLAN_EVERY_MILLIS = 50;
 
-    private static final int MOST_NAMES = 256;
-
     private final DialPlanner dials;
     private final RecordTable table;
     private final RememberedPeers remembered;
     private final RandomGenerator random;
-    private final Set<String> named = Collections.newSetFromMap(new NewestMap<>(MOST_NAMES));
+    private final DiallablePeers diallable;
     private Set<NodeId> retired = Set.of();
     private boolean replan;
     private long lastPlanMillis = Long.MIN_VALUE / 2;
 
-    Dialler(DialPlanner dials, RecordTable table, RememberedPeers remembered, RandomGenerator random) {
+    Dialler(
+            DialPlanner dials,
+            RecordTable table,
+            RememberedPeers remembered,
+            DiallablePeers diallable,
+            RandomGenerator random) {
+        this.diallable = diallable;
         this.random = random;
         this.dials = dials;
         this.table = table;
         this.remembered = remembered;
     }
 
-    /** The operator has given these, so their host names may be looked up. */
-    void named(List<Endpoint> endpoints) {
-        endpoints.stream().filter(it -> !RollLine.isAddress(it)).forEach(it -> named.add(it.text()));
+    /** Returns whether the node is not retired, has an address, and is not being dialled already. */
+    boolean canDial(NodeId peer) {
+        return !retired.contains(peer)
+                && !dials.isPending(peer)
+                && !endpoints(peer).isEmpty();
     }
 
     /** Replaces the set of retired members. */
@@ -94,7 +97,7 @@ final class Dialler {
                 out.add(new Dial(
                         peer,
                         endpoints,
-                        endpoints.stream().filter(named::contains).toList()));
+                        endpoints.stream().filter(diallable::isNamed).toList()));
             }
         }
     }
@@ -113,11 +116,15 @@ final class Dialler {
                         !drawn.isEmpty() && (drawn.contains(node.id) || node.heardByBeacon())));
             }
         }
-        for (RememberedPeer peer : remembered.all()) {
-            if (table.get(peer.node()) == null && !peer.endpoints().isEmpty()) {
-                candidates.add(new DialPlanner.Candidate(peer.node(), "remembered", true));
-            }
-        }
+        Stream.concat(
+                        remembered.all().stream()
+                                .filter(peer -> !peer.endpoints().isEmpty())
+                                .map(RememberedPeer::node),
+                        diallable.all().stream()
+                                .filter(peer -> !diallable.named(peer).isEmpty()))
+                .distinct()
+                .filter(peer -> table.get(peer) == null)
+                .forEach(peer -> candidates.add(new DialPlanner.Candidate(peer, "remembered", true)));
         candidates.removeIf(it -> retired.contains(it.node()) && hasLeft(it.node()));
         return candidates;
     }
@@ -132,10 +139,18 @@ final class Dialler {
                         .toList();
     }
 
+    /** The host names of an invitation are always among these, because every address that was learnt since may have changed. */
     private List<String> endpoints(NodeId peer) {
         KnownNode node = table.get(peer);
         List<String> endpoints = node == null ? List.of() : node.dialEndpoints();
         RememberedPeer kept = remembered.get(peer);
-        return endpoints.isEmpty() && kept != null ? kept.dialEndpoints() : endpoints;
+        List<String> learnt = endpoints.isEmpty() && kept != null ? kept.dialEndpoints() : endpoints;
+        List<String> named = diallable.named(peer);
+        return learnt.containsAll(named)
+                ? learnt
+                : Stream.concat(named.stream(), learnt.stream())
+                        .distinct()
+                        .limit(KnownNode.MAX_DIAL_ENDPOINTS)
+                        .toList();
     }
 }

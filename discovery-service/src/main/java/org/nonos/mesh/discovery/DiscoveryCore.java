@@ -43,9 +43,9 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
         this.remembered = new RememberedPeers(limits.maxRememberedPeers(), memory.peers());
         this.timer = new BeaconTimer(settings.timing(), random);
         this.dials = new DialPlanner(settings.targetLinks(), random);
-        this.dialler = new Dialler(dials, table, remembered, random);
-        this.contacts = new Contacts(
-                self, table, remembered, dials, dialler, alarms, limits, settings.dialDistantPrivateAddresses());
+        DiallablePeers diallable = new DiallablePeers(limits.maxRememberedPeers(), remembered, memory.diallable());
+        this.dialler = new Dialler(dials, table, remembered, diallable, random);
+        this.contacts = new Contacts(self, table, remembered, diallable, dials, dialler, alarms, settings);
         this.punching = new HolePunching(self, contacts, settings.targetLinks(), random);
         this.echo = new OwnEcho(self, timer, table, alarms);
         BeaconIntake intake = new BeaconIntake(table, self.realmTag(), limits);
@@ -106,13 +106,13 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
                     contacts.linkUp(it, now, out);
                 }
             }
-            case DiscoveryInput.LinkDown it -> contacts.linkDown(it.peer(), now, out);
+            case DiscoveryInput.LinkDown it -> contacts.linkDown(it.peer(), it.reason(), now, out);
             case DiscoveryInput.DialFailed it -> {
                 // The gateway also reports the dials of routing, and its own.
                 if (dials.isPending(it.peer()) && !dialler.hasLeft(it.peer())) {
                     out.add(new Count(Tally.DIAL_FAILED));
                 }
-                contacts.dialFailed(it.peer(), now);
+                contacts.dialFailed(it.peer(), it.reason(), now);
                 clocks.dialFailed(it.peer(), it.reason(), now);
             }
             case DiscoveryInput.Advertise it -> {

@@ -13,17 +13,20 @@ public final class DiscoveryMemory {
     public static final String SELF_TABLE = SelfStatement.TABLE;
 
     public static final String PEERS_TABLE = RememberedPeer.TABLE;
+    public static final String DIALLABLE_TABLE = DiallablePeer.TABLE;
 
     private final long reservedTo;
     private final List<RememberedPeer> peers;
+    private final List<DiallablePeer> diallable;
 
-    private DiscoveryMemory(long reservedTo, List<RememberedPeer> peers) {
+    private DiscoveryMemory(long reservedTo, List<RememberedPeer> peers, List<DiallablePeer> diallable) {
+        this.diallable = List.copyOf(diallable);
         this.reservedTo = reservedTo;
         this.peers = List.copyOf(peers);
     }
 
     public static DiscoveryMemory none() {
-        return new DiscoveryMemory(0, List.of());
+        return new DiscoveryMemory(0, List.of(), List.of());
     }
 
     public static byte[] sequenceKey() {
@@ -31,16 +34,23 @@ public final class DiscoveryMemory {
     }
 
     /** From stored values; a peer that cannot be read is left out, a sequence that cannot be read is refused. */
-    public static Decoded<DiscoveryMemory> read(Optional<byte[]> sequence, Iterable<byte[]> peers) {
+    public static Decoded<DiscoveryMemory> read(
+            Optional<byte[]> sequence, Iterable<byte[]> peers, Iterable<byte[]> diallable) {
         ByteReader in = new ByteReader(sequence.orElseGet(() -> new byte[8]));
         long reservedTo = in.u63();
         List<RememberedPeer> kept = new ArrayList<>();
         peers.forEach(bytes -> RememberedPeer.decode(bytes).asOptional().ifPresent(kept::add));
-        return in.finish(() -> new DiscoveryMemory(reservedTo, kept));
+        List<DiallablePeer> dialled = new ArrayList<>();
+        diallable.forEach(bytes -> DiallablePeer.decode(bytes).asOptional().ifPresent(dialled::add));
+        return in.finish(() -> new DiscoveryMemory(reservedTo, kept, dialled));
     }
 
     long reservedTo() {
         return reservedTo;
+    }
+
+    List<DiallablePeer> diallable() {
+        return diallable;
     }
 
     List<RememberedPeer> peers() {

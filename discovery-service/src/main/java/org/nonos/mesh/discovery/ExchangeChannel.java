@@ -118,7 +118,7 @@ final class ExchangeChannel implements DiscoveryChannel {
             // The data folder may be an older copy: what the peer holds of this node says how far it was.
             say(peer, new ExchangeMessage.RecordRequest(List.of(Objects.requireNonNull(self.self()))), out);
         }
-        if (contacts.linked().size() == 1 || contacts.isProbed(peer)) {
+        if (contacts.hasEndedOutage(peer) || contacts.isProbed(peer)) {
             // The two may have been apart for long.
             say(peer, exchange.summary(now.wallMillis()), out);
             summaries.hurry(now.steadyMillis());
@@ -307,6 +307,7 @@ final class ExchangeChannel implements DiscoveryChannel {
         if (known != null && !known.facts().endpoints().equals(record.facts().endpoints())) {
             contacts.retry(subject, now);
         }
+        boolean wasAway = known == null || known.isAbsent();
         node.accept(record, now.wallMillis());
         node.reportedAt(item.observed());
         node.vouchedBy(contacts.hostOf(peer), item.observed());
@@ -318,6 +319,10 @@ final class ExchangeChannel implements DiscoveryChannel {
             return;
         }
         out.add(new Count(Tally.RECORD_LEARNT));
+        if (wasAway && !node.isAbsent() && contacts.isFormerPeer(subject)) {
+            contacts.retry(subject, now);
+            punching.returned(subject);
+        }
         if (news && !node.isWithheld()) {
             summaries.hurry(now.steadyMillis());
             passOn(node, peer, now, out);

@@ -32,11 +32,14 @@ final class HolePunching {
     private final RandomGenerator random;
     private final PublicLinks links = new PublicLinks();
     private final PunchMediator mediator = new PunchMediator(links);
-    private final PunchBudget budget = new PunchBudget();
+    private final PunchBudget budget;
     private final Map<Awaited, Long> awaitedSinceMillis = new NewestMap<>(MOST_AWAITED);
 
     /** Of one mediator, so that none can push out what others were asked and have them blamed. */
-    private final TokenBuckets<NodeId> consents = new TokenBuckets<>(0.1, 4, MOST_AWAITED);
+    private final TokenBuckets<NodeId> consents = new TokenBuckets<>(0.1, 8, MOST_AWAITED);
+
+    /** A missed peer is dialled every few seconds, and asking mediators each time would cost far more than those dials. */
+    private final TokenBuckets<NodeId> requestsForMissed = new TokenBuckets<>(1.0 / 600, 6, MOST_AWAITED);
 
     private final SelfStatement self;
     private final CircuitPunching circuits;
@@ -46,6 +49,7 @@ final class HolePunching {
 
     HolePunching(SelfStatement self, Contacts contacts, int targetLinks, RandomGenerator random) {
         this.self = self;
+        this.budget = new PunchBudget(contacts::isFormerPeer);
         this.circuits = new CircuitPunching(self, links, budget, this::isWanted, random);
         this.contacts = contacts;
         this.targetLinks = targetLinks;
@@ -60,7 +64,13 @@ final class HolePunching {
             when contacts.isDialled(it.peer()) && (isOutOfReach(it.reason()) || isBehindRouter(it)) ->
                 request(it.peer(), nowMillis, out);
             case DiscoveryInput.LinkUp it -> {
-                budget.linked(it.peer());
+                if (contacts.endsOutage(it.peer())) {
+                    budget.forgiveAll();
+                }
+                if (budget.isUnderWay(it.peer(), nowMillis)) {
+                    contacts.punched(it.peer(), nowMillis);
+                }
+                budget.forgive(it.peer());
                 mediated.remove(it.peer());
             }
             case DiscoveryInput.CircuitFrameIn it -> circuits.heard(it, nowMillis, out);
@@ -91,7 +101,7 @@ final class HolePunching {
     /** Whoever introduced it is likeliest to have a link with it. */
     private void request(NodeId other, long nowMillis, Effects<DiscoveryEffect> out) {
         KnownNode known = contacts.get(other);
-        if (known == null) {
+        if (known == null || (contacts.isSought(other, nowMillis) && !requestsForMissed.take(other, nowMillis))) {
             return;
         }
         if (Boolean.FALSE.equals(mediated.putIfAbsent(other, false))) {
@@ -138,7 +148,7 @@ final class HolePunching {
         }
         KnownNode asker = contacts.get(ask.other());
         if (asker != null && isOpen(asker.facts().endpoints()) && !mediated.containsKey(asker.id)) {
-            contacts.dialBack(asker.id, nowMillis);
+            contacts.dialOnce(asker.id, nowMillis);
         } else {
             await(peer, new PunchMessage.Step(PunchMessage.CONSENT, ask.nonce(), ask.other()), nowMillis, out);
         }
@@ -150,6 +160,11 @@ final class HolePunching {
 
     private boolean isWanted(NodeId other) {
         return contacts.linked().size() < targetLinks && !contacts.isLinked(other);
+    }
+
+    /** The node has signed something after it was absent, so its outage is over. */
+    void returned(NodeId other) {
+        budget.forgive(other);
     }
 
     void seenAt(NodeId by, String host) {

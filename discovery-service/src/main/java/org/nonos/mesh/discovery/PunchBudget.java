@@ -1,7 +1,9 @@
 package org.nonos.mesh.discovery;
 
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.retry.Backoff;
@@ -9,6 +11,9 @@ import org.nonos.mesh.protocol.retry.Backoff;
 /**
  * How often this node dials where a mediator tells it to, so that a lying one gains next to nothing against a third host: six
  * times a minute in all, once for one mediator; for one node three times, then after ten minutes, doubling to a day.
+ *
+ * <p>A former peer does not count against its mediator, because a fleet has only one, and must get all of its links back after an
+ * outage. A liar gains nothing by that, since each node that it has linked with this one could be a further mediator.
  */
 final class PunchBudget {
 
@@ -25,35 +30,55 @@ final class PunchBudget {
 
     private record Tries(int count, long notBeforeMillis) {}
 
-    private final Map<NodeId, Long> lastByMediator = new HashMap<>();
+    private record Spent(NodeId mediator, NodeId other, boolean former, long atMillis) {}
+
+    private final Predicate<NodeId> formerPeer;
+    private final List<Spent> lastMinute = new ArrayList<>();
     private final Map<NodeId, Tries> byNode = new BoundedMap<>(MOST_NODES);
 
+    PunchBudget(Predicate<NodeId> formerPeer) {
+        this.formerPeer = formerPeer;
+    }
+
     boolean allows(NodeId mediator, NodeId other, long nowMillis) {
-        lastByMediator.values().removeIf(atMillis -> nowMillis - atMillis >= MINUTE_MILLIS);
+        lastMinute.removeIf(spent -> nowMillis - spent.atMillis() >= MINUTE_MILLIS);
         Tries tries = byNode.get(other);
-        return lastByMediator.size() < MOST_A_MINUTE
-                && !lastByMediator.containsKey(mediator)
+        return lastMinute.size() < MOST_A_MINUTE
+                && (formerPeer.test(other)
+                        || lastMinute.stream()
+                                .noneMatch(it -> !it.former() && it.mediator().equals(mediator)))
                 && (tries == null || nowMillis >= tries.notBeforeMillis());
     }
 
     void spend(NodeId mediator, NodeId other, long nowMillis) {
-        lastByMediator.put(mediator, nowMillis);
+        boolean former = formerPeer.test(other);
+        lastMinute.add(new Spent(mediator, other, former, nowMillis));
         int count = byNode.getOrDefault(other, new Tries(0, 0)).count() + 1;
         long restMillis = switch (count) {
             case 1 -> PUNCH_MILLIS;
             case 2 -> ROUTER_MEMORY_MILLIS;
-            default -> RESTS.pauseMillis(count - FREE_TRIES);
+            default -> RESTS.pauseMillis(former ? 0 : count - FREE_TRIES);
         };
         byNode.put(other, new Tries(count, nowMillis + restMillis));
     }
 
-    void linked(NodeId other) {
+    boolean isUnderWay(NodeId other, long nowMillis) {
+        return lastMinute.stream().anyMatch(it -> it.other().equals(other) && nowMillis - it.atMillis() < PUNCH_MILLIS);
+    }
+
+    /** The earlier attempts with this node no longer count. */
+    void forgive(NodeId other) {
         byNode.remove(other);
+    }
+
+    /** An outage has ended. The limit of a minute stays, because a peer can fake that by closing its link. */
+    void forgiveAll() {
+        byNode.clear();
     }
 
     /** Behind another router everything may go otherwise. */
     void moved() {
-        lastByMediator.clear();
+        lastMinute.clear();
         byNode.clear();
     }
 }

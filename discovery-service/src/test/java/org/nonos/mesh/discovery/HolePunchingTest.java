@@ -167,6 +167,20 @@ class HolePunchingTest {
     }
 
     @Test
+    void attemptsThatFailedDuringAnOutageDoNotCountAfterIt() {
+        for (int peer = 1; peer <= 3; peer++, nowMillis += 140_000) {
+            mediates(peer, 100, VICTIM);
+        }
+        mediates(4, 100, VICTIM);
+        assertThat(count(DiscoveryEffect.Punch.class)).isEqualTo(3);
+
+        tell(new DiscoveryInput.LinkDown(id(4), LinkEnd.IDLE_TIMEOUT));
+        tell(new DiscoveryInput.LinkUp(id(4), "198.51.100.4:40511", false, List.of()));
+        mediates(4, 100, VICTIM);
+        assertThat(count(DiscoveryEffect.Punch.class)).isEqualTo(4);
+    }
+
+    @Test
     void aPunchLeavesFromTheLinkOfThePeerWhoseWordTheOtherHas() {
         for (int peer = 1; peer <= 3; peer++) {
             says(peer, new PunchMessage.SeenPort(peer == 1 ? 33_000 : 40_511));

@@ -171,8 +171,8 @@ class LargeMeshTest {
 
     /** Before and after the records of the other half have expired; each half is a large mesh with links enough. */
     @ParameterizedTest
-    @ValueSource(ints = {3, 72})
-    void aPartitionHealsWithinMinutesOverManyLinks(int hours) {
+    @ValueSource(ints = {3, 30})
+    void aPartitionHealsWithinSecondsAndThenGrowsManyLinks(int hours) {
         grow(52);
         List<Node> east =
                 nodes.stream().filter(node -> nodes.indexOf(node) / 4 % 2 == 0).toList();
@@ -181,13 +181,14 @@ class LargeMeshTest {
         domain.run((hours - 1) * HOUR);
         domain.dials = 0;
         domain.run(HOUR);
-        assertThat(domain.dials / nodes.size()).isLessThanOrEqualTo(HOUR / DialPlanner.LARGE_MESH_PROBE_MILLIS);
+        assertThat(domain.dials / nodes.size())
+                .isLessThanOrEqualTo(HOUR / DialPlanner.LARGE_MESH_PROBE_MILLIS + HOUR / MissedPeers.ROUND_MILLIS);
         assertThat(east.getFirst().known).hasSize((hours > 24 ? east.size() : nodes.size()) - 1);
 
         east.forEach(node -> node.island = 0);
-        domain.run(5 * MINUTE);
+        domain.run(MissedPeers.ROUND_MILLIS + 1_000);
         assertThat(domain.connected()).isTrue();
-        domain.run(3 * MINUTE);
+        domain.run(8 * MINUTE);
         assertThat(domain.allKnowAll()).isTrue();
         domain.run(20 * MINUTE);
         assertThat(east.stream()
@@ -197,16 +198,19 @@ class LargeMeshTest {
     }
 
     @Test
-    void aNodeThatIsCutOffDialsTwiceAMinuteAndComesBack() {
+    void aNodeThatIsCutOffDialsAFewPeersInEachRoundAndComesBackWithinOne() {
         grow(NODES);
         Node node = nodes.getLast();
         domain.move(node, 1);
         domain.run(HOUR);
         node.dialled = 0;
         domain.run(HOUR);
-        assertThat(node.dialled).isBetween(100L, 121L);
+        assertThat(node.dialled)
+                .isLessThanOrEqualTo(HOUR / DialPlanner.HOPELESS_GAP_MILLIS
+                        + DialPlanner.MAX_PENDING * HOUR / MissedPeers.ROUND_MILLIS
+                        + 5);
         domain.move(node, 0);
-        domain.run(5 * MINUTE);
+        domain.run(MissedPeers.ROUND_MILLIS + 1_000);
         assertThat(node.links).hasSizeGreaterThanOrEqualTo(8);
     }
 

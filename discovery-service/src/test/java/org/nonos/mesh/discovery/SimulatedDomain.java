@@ -139,11 +139,14 @@ final class SimulatedDomain {
     static DiscoveryMemory memory(SimulatedDisk disk) {
         return DiscoveryMemory.read(
                         disk.get(DiscoveryMemory.SELF_TABLE, DiscoveryMemory.sequenceKey()),
-                        disk.rows(List.of(DiscoveryMemory.PEERS_TABLE)).stream()
-                                .map(Write::value)
-                                .toList())
+                        values(disk, DiscoveryMemory.PEERS_TABLE),
+                        values(disk, DiscoveryMemory.DIALLABLE_TABLE))
                 .asOptional()
                 .orElseThrow();
+    }
+
+    private static List<byte[]> values(SimulatedDisk disk, String table) {
+        return disk.rows(List.of(table)).stream().map(Write::value).toList();
     }
 
     /** Moves a node to an island; links that would cross the water break. */

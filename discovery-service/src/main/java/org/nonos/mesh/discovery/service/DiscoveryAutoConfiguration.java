@@ -89,8 +89,10 @@ public class DiscoveryAutoConfiguration {
     private static DiscoveryMemory memory(DiscoveryDisk disk) {
         List<byte[]> peers = new ArrayList<>();
         disk.store().scan(DiscoveryMemory.PEERS_TABLE, (key, value) -> peers.add(value));
+        List<byte[]> diallable = new ArrayList<>();
+        disk.store().scan(DiscoveryMemory.DIALLABLE_TABLE, (key, value) -> diallable.add(value));
         var sequence = disk.store().get(DiscoveryMemory.SELF_TABLE, DiscoveryMemory.sequenceKey());
-        return switch (DiscoveryMemory.read(sequence, peers)) {
+        return switch (DiscoveryMemory.read(sequence, peers, diallable)) {
             case Decoded.Ok<DiscoveryMemory>(DiscoveryMemory memory) -> memory;
             case Decoded.Refused<DiscoveryMemory>(String code, String detail) ->
                 throw new OperatorError(

@@ -176,10 +176,16 @@ final class DiscoveryTargets {
         return Target.<DiscoveryMemory>of(
                         "discovery-memory",
                         NodeRecord.MAX_BYTES + 1_024,
-                        bytes -> DiscoveryMemory.read(Optional.empty(), List.of(bytes)),
+                        bytes -> DiscoveryMemory.read(Optional.empty(), List.of(bytes), List.of(bytes)),
                         "DiscoveryMemory.read",
+                        "DiallablePeer.decode",
                         "RememberedPeer.decode")
-                .seededWith(row);
+                .seededWith(row)
+                .seededWith(new ByteWriter()
+                        .bytes(record.nodeId().toArray())
+                        .u8(1)
+                        .text("node-7.example:4051")
+                        .toArray());
     }
 
     private static void record(Decoder<NodeRecord> decoder, byte[] input, Decoded<NodeRecord> answer) {

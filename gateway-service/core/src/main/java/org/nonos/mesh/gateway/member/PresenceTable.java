@@ -21,6 +21,11 @@ public final class PresenceTable {
     /** A dial takes five seconds to time out, so a member is reached within ten seconds after the network is back. */
     static final long REDIAL_MILLIS = 5_000;
 
+    /** After this time discovery's slower search is left to find a missing member, because each dial costs some hundred bytes. */
+    static final long EAGER_MILLIS = 900_000;
+
+    static final long RARE_REDIAL_MILLIS = 300_000;
+
     /** A member that has answered with a refusal will not change its mind by itself. */
     static final long REFUSED_REDIAL_MILLIS = 60_000;
 
@@ -210,7 +215,8 @@ public final class PresenceTable {
                 .sorted(Comparator.comparingLong(entry -> entry.dialAtMillis))
                 .limit(MAX_DIALS_PER_TICK)
                 .toList();
-        due.forEach(entry -> entry.dialAtMillis = now.steadyMillis() + REDIAL_MILLIS);
+        due.forEach(entry -> entry.dialAtMillis = now.steadyMillis()
+                + (now.steadyMillis() - entry.changedAtMillis < EAGER_MILLIS ? REDIAL_MILLIS : RARE_REDIAL_MILLIS));
         return due.stream().map(entry -> entry.row).toList();
     }
 

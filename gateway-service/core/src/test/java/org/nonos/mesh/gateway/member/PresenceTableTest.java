@@ -85,14 +85,16 @@ class PresenceTableTest {
     }
 
     @Test
-    void thePauseBetweenDialsDoesNotGrowInADayButARefusalLengthensIt() {
+    void thePauseBetweenDialsGrowsOnlyAfterAQuarterOfAnHourOrARefusal() {
         table.linkDown(BOB, LinkEnd.IDLE_TIMEOUT, Goodbye.OTHER, now());
-        assertThat(dialsIn(86_400)).isEqualTo(86_400 / 5);
+        assertThat(dialsIn(600)).isEqualTo(600 / 5);
         table.dialFailed(BOB, LinkEnd.UNREACHABLE, now());
         assertThat(dialsIn(5)).isOne();
         table.dialFailed(BOB, LinkEnd.BANNED_BY_PEER, now());
         assertThat(dialsIn(59)).isZero();
         assertThat(bob().row().explanation()).isEqualTo("It has banned this node.");
+        dialsIn(300);
+        assertThat(dialsIn(86_400)).isEqualTo(86_400 / 300);
     }
 
     @Test

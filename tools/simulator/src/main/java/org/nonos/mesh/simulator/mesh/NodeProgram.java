@@ -232,19 +232,24 @@ final class NodeProgram {
                 10,
                 10,
                 List.of(),
-                false,
+                node.router().isPresent(),
                 List.of(),
                 node.isGuest() ? ZoneLink.MAX_CONTACTS : TARGET_LINKS,
                 BeaconTiming.DEFAULTS,
                 settings.discoveryLimits());
         DiscoveryMemory memory = DiscoveryMemory.read(
                         node.disk(Layer.DISCOVERY).get(DiscoveryMemory.SELF_TABLE, DiscoveryMemory.sequenceKey()),
-                        node.disk(Layer.DISCOVERY).rows(List.of(DiscoveryMemory.PEERS_TABLE)).stream()
-                                .map(Write::value)
-                                .toList())
+                        discoveryValues(DiscoveryMemory.PEERS_TABLE),
+                        discoveryValues(DiscoveryMemory.DIALLABLE_TABLE))
                 .asOptional()
                 .orElseGet(DiscoveryMemory::none);
         return new DiscoveryCore(wanted, node.random(), memory);
+    }
+
+    private List<byte[]> discoveryValues(String table) {
+        return node.disk(Layer.DISCOVERY).rows(List.of(table)).stream()
+                .map(Write::value)
+                .toList();
     }
 
     private TrustLayer trustLayer(RealmTag realm, long nowMillis) {
@@ -352,13 +357,14 @@ final class NodeProgram {
 
     // From the network
 
-    void linkUp(SimulatedNode peer, boolean weOpened, byte[] secret, long rttMicros) {
+    void linkUp(SimulatedNode peer, boolean weOpened, boolean inbound, byte[] secret, long rttMicros) {
         NodeId id = peer.id();
         List<String> endpoints = peer.acceptsLinks() ? List.of(peer.endpoint()) : List.of();
+        String address = peer.endpointSeenBy(node);
         plane.tell(new ForwardingInput.LinkUp(id, weOpened, secret));
-        discovery.tell(new DiscoveryInput.LinkUp(id, peer.endpoint(), !weOpened, endpoints));
-        trust.tell(new TrustInput.LinkUp(id, peer.endpoint()));
-        routing.tell(new RoutingInput.LinkUp(id, peer.endpoint()));
+        discovery.tell(new DiscoveryInput.LinkUp(id, address, inbound, endpoints));
+        trust.tell(new TrustInput.LinkUp(id, address));
+        routing.tell(new RoutingInput.LinkUp(id, address));
         routing.tell(new RoutingInput.LinkQuality(id, rttMicros, 10_000_000));
         gossip.tell(new GossipInput.LinkUp(id, rttMicros));
         state.tell(new StateInput.LinkUp(id));
@@ -387,6 +393,10 @@ final class NodeProgram {
             case ROUTING -> routing.tell(new RoutingInput.FrameIn(peer, message, payload));
             case GATEWAY -> throw new IllegalStateException("no frames of " + layer);
         }
+    }
+
+    void datagramIn(String source, byte[] datagram) {
+        discovery.tell(new DiscoveryInput.Datagram(source, datagram));
     }
 
     void cellsIn(NodeId peer, byte[][] cells) {
@@ -529,6 +539,8 @@ final class NodeProgram {
                 node.network().tap().dialled(node, it.peer());
                 node.network().dial(node, it.peer(), it.endpoints());
             }
+            case DiscoveryEffect.Punch it -> node.network().punch(node, it);
+            case DiscoveryEffect.SendDatagram it -> node.network().multicast(node, it.payload());
             case DiscoveryEffect.Changed it -> known(it.view());
             case DiscoveryEffect.OwnRecord it -> {
                 CycleAnchor anchor = it.record().facts().anchor();

@@ -153,10 +153,15 @@ final class ServiceSide {
     }
 
     void visit(ServiceAddress address, String isolation, Attempts.Attempt attempt) {
+        visit(address, isolation, attempt::succeed, attempt::fail);
+    }
+
+    void visit(ServiceAddress address, String isolation, Runnable succeed, Consumer<String> fail) {
         Ask<ConnectResult> ask = result -> {
             switch (result) {
-                case RequestFailure failure -> attempt.fail(failure.sentence());
-                case ConnectResult.Connected connected -> requestPage(client.release(connected.stream()), attempt);
+                case RequestFailure failure -> fail.accept(failure.sentence());
+                case ConnectResult.Connected connected ->
+                    requestPage(client.release(connected.stream()), succeed, fail);
             }
             return true;
         };
@@ -170,14 +175,14 @@ final class ServiceSide {
                 ask));
     }
 
-    private static void requestPage(ServiceStream stream, Attempts.Attempt attempt) {
+    private static void requestPage(ServiceStream stream, Runnable succeed, Consumer<String> fail) {
         stream.send(new byte[1]);
         stream.divert(
                 _ -> {
-                    attempt.succeed();
+                    succeed.run();
                     stream.finish();
                 },
-                () -> attempt.fail("the rendezvous broke before the page came"));
+                () -> fail.accept("the rendezvous broke before the page came"));
     }
 
     /** A stream that a far node has opened. The plane has it once this call has returned. */

@@ -12,6 +12,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
+import org.nonos.mesh.discovery.DiscoveryEffect;
 import org.nonos.mesh.gateway.admission.ReferralBudget;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -47,6 +48,8 @@ final class SimulatedNetwork {
     private final Map<NodeId, Runnable> dormant = new HashMap<>();
     private final Set<NodeId> unplugged = new HashSet<>();
     private final Map<Bytes32, CodedCapsule> capsules = new HashMap<>();
+    private final Punches punches = new Punches((from, to) -> connected(from, to, true));
+    private boolean closed;
     private long fixedDelayMicros;
     private Tap tap = Tap.NONE;
     private ObjLongConsumer<SimulatedNode> circuitObserver = (_, _) -> {};
@@ -108,8 +111,10 @@ final class SimulatedNetwork {
     /** A handshake without a link. Its bytes count as routing's message 0. */
     void check(SimulatedNode from, NodeId to, String endpoint, Consumer<Boolean> proven) {
         Optional<SimulatedNode> answering = find(to).filter(target -> target.isAlive() || dormant.containsKey(to))
-                .filter(target ->
-                        target.acceptsLinks() && target.endpoint().equals(endpoint) && reaches.test(from, target));
+                .filter(target -> target.acceptsLinks()
+                        && target.isOpenTo(from)
+                        && target.endpoint().equals(endpoint)
+                        && reaches.test(from, target));
         from.traffic().sent(Layer.ROUTING, 0, HANDSHAKE_BYTES);
         answering.ifPresent(target -> target.traffic().sent(Layer.ROUTING, 0, HANDSHAKE_BYTES));
         from.after(
@@ -136,6 +141,40 @@ final class SimulatedNetwork {
                 .flatMap(node -> List.copyOf(node.links().values()).stream())
                 .filter(link -> !together.test(link.from(), link.to()))
                 .forEach(link -> link.close(LinkEnd.IDLE_TIMEOUT));
+    }
+
+    /** Does the same as a line that fails, so that each end notices only at its idle timeout. */
+    void partitionSilently(BiPredicate<SimulatedNode, SimulatedNode> together) {
+        reaches = together;
+        nodes.values().stream()
+                .flatMap(node -> node.links().values().stream())
+                .filter(link -> link.from().number() < link.to().number() && !together.test(link.from(), link.to()))
+                .forEach(SimulatedLink::dieSilently);
+    }
+
+    /** Tells the nodes that start from now on that all of them have a realm key. */
+    void close() {
+        closed = true;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    /** Brings a beacon to the other nodes behind the sender's router. */
+    void multicast(SimulatedNode from, byte[] datagram) {
+        nodes.values().stream()
+                .filter(to -> to != from && to.isAlive() && to.router().isPresent())
+                .filter(to -> to.isOpenTo(from) && reaches.test(from, to))
+                .forEach(to -> to.after(1_000, () -> to.program().datagramIn(from.endpoint(), datagram)));
+    }
+
+    /** Nodes without a modelled router never punch. */
+    void punch(SimulatedNode from, DiscoveryEffect.Punch punch) {
+        find(punch.peer())
+                .filter(to -> from.router().isPresent() || to.router().isPresent())
+                .filter(to -> !from.isLinked(to.id()))
+                .ifPresent(to -> punches.begin(from, to, punch));
     }
 
     /** For good: its links die silently, and dials to it time out. */
@@ -191,19 +230,21 @@ final class SimulatedNetwork {
         Optional.ofNullable(dormant.remove(to)).ifPresent(Runnable::run);
         SimulatedNode target = nodes.get(to);
         if (target == null
+                || !tap.letsDial(from, to)
                 || unplugged.contains(to)
+                || !target.isOpenTo(from)
                 || !reaches.test(from, target)
                 || !attackEdges.allow(from, target)) {
             from.after(DIAL_MICROS, () -> from.dialFailed(to, LinkEnd.UNREACHABLE));
         } else if (target.isAlive() && target.acceptsLinks() && endpoints.contains(target.endpoint())) {
             // TCP's and TLS's handshakes take two round trips.
-            from.after(4 * delayMicros(from, target), () -> connected(from, target));
+            from.after(4 * delayMicros(from, target), () -> connected(from, target, false));
         } else {
             from.after(REFUSED_MICROS, () -> from.dialFailed(to, LinkEnd.UNREACHABLE));
         }
     }
 
-    private void connected(SimulatedNode from, SimulatedNode to) {
+    private void connected(SimulatedNode from, SimulatedNode to, boolean punched) {
         boolean referred = to.isFull();
         if (!to.isAlive()
                 || !reaches.test(from, to)
@@ -224,8 +265,9 @@ final class SimulatedNetwork {
         SimulatedLink back = new SimulatedLink(this, time, to, from);
         there.pair(back);
 
-        to.linkUp(back, false, secret);
-        from.linkUp(there, true, secret);
+        to.linkUp(back, false, !punched, secret);
+        from.linkUp(there, true, false, secret);
+        tap.linked(from, to);
         if (referred) {
             there.dropCells();
             to.after(1_000 * ReferralBudget.LINK_MILLIS, () -> back.close(LinkEnd.TOO_MANY_LINKS));
@@ -234,6 +276,7 @@ final class SimulatedNetwork {
 
     /** The process of a node has ended: its peers see that. */
     void died(SimulatedNode node) {
+        punches.died(node);
         List.copyOf(node.links().values()).forEach(link -> link.close(LinkEnd.PEER_SAID_GOODBYE));
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.apps.sharing.zone.node.ZoneStorage;
@@ -59,6 +60,7 @@ final class SimulatedNode {
     private PenaltyTable bans = noBans();
     private long startedMillis;
     private boolean guest;
+    private Optional<Router> router = Optional.empty();
     private int maxLinks = LIMITS.maxLinks();
     private final ReferralBudget referrals = new ReferralBudget(LIMITS);
     private long earlierRunsMillis;
@@ -164,6 +166,24 @@ final class SimulatedNode {
 
     String endpoint() {
         return endpoint;
+    }
+
+    /** Call this before the node's start. Its own endpoint should then be a private one. */
+    void placeBehind(Router site) {
+        router = Optional.of(site);
+    }
+
+    Optional<Router> router() {
+        return router;
+    }
+
+    /** Returns whether no router keeps the other node's dials out. */
+    boolean isOpenTo(SimulatedNode other) {
+        return router.isEmpty() || router.equals(other.router);
+    }
+
+    String endpointSeenBy(SimulatedNode other) {
+        return isOpenTo(other) ? endpoint : router.orElseThrow().endpointOf(this, other);
     }
 
     ZoneStorage zoneStorage() {
@@ -325,10 +345,10 @@ final class SimulatedNode {
 
     // From the network, while the program runs
 
-    void linkUp(SimulatedLink link, boolean weOpened, byte[] secret) {
+    void linkUp(SimulatedLink link, boolean weOpened, boolean inbound, byte[] secret) {
         links.put(link.to().id(), link);
         long rttMicros = 2 * network.delayMicros(this, link.to());
-        program().linkUp(link.to(), weOpened, secret, rttMicros);
+        program().linkUp(link.to(), weOpened, inbound, secret, rttMicros);
     }
 
     void linkDown(NodeId peer, LinkEnd reason) {
@@ -354,7 +374,7 @@ final class SimulatedNode {
     void send(List<NodeId> peers, Layer layer, int message, byte[] payload) {
         for (NodeId peer : peers) {
             SimulatedLink link = links.get(peer);
-            if (link != null) {
+            if (link != null && network.tap().letsSend(layer)) {
                 link.frame(layer, message, payload);
             }
         }

@@ -66,6 +66,7 @@ final class StateSide {
         final NodeId peer;
         final List<byte[]> waiting = new ArrayList<>();
         long handle;
+        List<NodeId> hops = List.of();
 
         @Nullable
         SimulatedStream stream;
@@ -273,6 +274,7 @@ final class StateSide {
 
     private void open(Session session, LentCircuit circuit) {
         session.handle = circuit.handle();
+        session.hops = circuit.path().hops();
         SimulatedStream stream = program.plane()
                 .open(circuit.handle(), Layer.STATE.id(), new SimulatedStream.Listener() {
                     @Override
@@ -303,11 +305,12 @@ final class StateSide {
                 node.isHonest() ? message : StreamCodec.encode(node.conduct().asks(decode(message))));
     }
 
-    private static void flush(Session session) {
+    private void flush(Session session) {
         SimulatedStream stream = session.stream;
         if (stream != null) {
             List<byte[]> messages = List.copyOf(session.waiting);
             session.waiting.clear();
+            messages.forEach(message -> node.network().tap().asked(node, session.hops, message));
             stream.sendTogether(messages);
         }
     }

@@ -55,6 +55,7 @@ final class ZoneSide implements ZoneNetwork, HiddenServices {
     private void tick() {
         if (roles.directory().size() > 0 || !roles.owned().zones().isEmpty()) {
             withFreshRing(() -> {
+                roles.repairWatch().tick();
                 roles.ownerUpkeep().tick();
                 roles.directory().tick();
             });

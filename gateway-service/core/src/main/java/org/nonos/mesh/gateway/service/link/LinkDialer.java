@@ -27,6 +27,7 @@ final class LinkDialer {
     private final LinkTable table;
     private final Map<NodeId, Attempt> attempts = new ConcurrentHashMap<>();
     private final Map<NodeId, LinkEnd> failures;
+    private final Map<NodeId, List<HostLookup>> lookups;
     private final AtomicLong sequence;
     private volatile Set<NodeId> members = Set.of();
     private final List<Detour.Source> detours = new CopyOnWriteArrayList<>();
@@ -42,6 +43,8 @@ final class LinkDialer {
         this.sockets = sockets;
         this.table = table;
         this.failures =
+                Collections.synchronizedMap(new BoundedMap<>(node.limits().maxRemembered()));
+        this.lookups =
                 Collections.synchronizedMap(new BoundedMap<>(node.limits().maxRemembered()));
         this.sequence = new AtomicLong(Math.max(0, node.wallMillis()));
     }
@@ -87,22 +90,40 @@ final class LinkDialer {
             dial.begin(List.of(), ways);
             return;
         }
-        Runnable begin = () -> dial.begin(
-                targets.stream()
-                        .filter(target -> !OverlayEndpoint.isReserved(target))
-                        .limit(Hello.MAX_ENDPOINTS)
-                        .flatMap(target -> filter.addresses(
-                                        target, node.settings().lookUpNames() || named.contains(target))
-                                .limit(Hello.MAX_ENDPOINTS))
-                        .flatMap(Endpoints::onEachInterface)
-                        .limit(2L * Hello.MAX_ENDPOINTS)
-                        .toList(),
-                ways);
+        Runnable begin = () -> dial.begin(resolve(peer, targets, named), ways);
         if (named.isEmpty() && !node.settings().lookUpNames()) {
             begin.run();
         } else {
             // A name server may take many seconds.
             Thread.ofPlatform().name("mesh-gateway-lookup").daemon(true).start(begin);
+        }
+    }
+
+    private List<InetSocketAddress> resolve(NodeId peer, Collection<String> targets, Collection<String> named) {
+        DialFilter filter = node.settings().dialFilter();
+        List<HostLookup> all = targets.stream()
+                .filter(target -> !OverlayEndpoint.isReserved(target))
+                .limit(Hello.MAX_ENDPOINTS)
+                .map(target -> new HostLookup(
+                        target,
+                        filter.addresses(target, node.settings().lookUpNames() || named.contains(target))
+                                .limit(Hello.MAX_ENDPOINTS)
+                                .toList()))
+                .toList();
+        if (!named.isEmpty()) {
+            lookups.put(
+                    peer, all.stream().filter(it -> named.contains(it.target())).toList());
+        }
+        return all.stream()
+                .flatMap(it -> it.addresses().stream())
+                .flatMap(Endpoints::onEachInterface)
+                .limit(2L * Hello.MAX_ENDPOINTS)
+                .toList();
+    }
+
+    Map<NodeId, List<HostLookup>> lookups() {
+        synchronized (lookups) {
+            return Map.copyOf(lookups);
         }
     }
 
@@ -235,6 +256,7 @@ final class LinkDialer {
     /** The peer has said HELLO, whoever dialled. */
     void reached(NodeId peer) {
         failures.remove(peer);
+        lookups.remove(peer);
         Optional.ofNullable(attempts.remove(peer)).ifPresent(Attempt::cancel);
     }
 

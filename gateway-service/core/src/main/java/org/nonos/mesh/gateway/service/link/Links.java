@@ -203,6 +203,11 @@ public final class Links implements AutoCloseable {
         return dialer.lastFailure(peer);
     }
 
+    /** Returns what the host names in invitations led to at the last attempt, for the inviters that have not been reached since. */
+    public Map<NodeId, List<HostLookup>> lookups() {
+        return dialer.lookups();
+    }
+
     /** Returns the nodes whose last dial has ended for that reason. */
     public List<NodeId> failedWith(LinkEnd reason) {
         return dialer.failedWith(reason);

@@ -139,6 +139,20 @@ class LinksTest {
     }
 
     @Test
+    void whatAHostNameLedToIsKeptUntilThePeerIsReached() {
+        try (TestNode a = new TestNode(1);
+                TestNode b = new TestNode(2)) {
+            List<String> closedPort = List.of("localhost:1");
+            a.links.dial(b.id(), closedPort, closedPort);
+            await("refused", () -> a.links.lastFailure(b.id()).isPresent());
+            assertThat(HostLookup.explain(a.links.lookups().getOrDefault(b.id(), List.of())))
+                    .contains("names localhost:1, which resolved to", "127.0.0.1:1");
+            a.dial(b);
+            await("up", () -> a.linkedTo(b) && a.links.lookups().isEmpty());
+        }
+    }
+
+    @Test
     @Tag("slow")
     void aStormOfDialsFromBothSidesLeavesOneLinkThatBothAgreeOn() {
         for (int round = 0; round < 5; round++) {

@@ -11,6 +11,7 @@ import org.nonos.mesh.gateway.service.attach.Attachments;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.health.DoctorCheck;
+import org.nonos.mesh.gateway.service.link.HostLookup;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.link.PeerNames;
 import org.nonos.mesh.gateway.service.member.MemberService;
@@ -73,6 +74,7 @@ final class ShowDiagnosis {
                         Blocking.call(() -> speeds(measure)))
                 .map(parts -> new DiagnosisJson(Stream.of(
                                 network(),
+                                inviters(),
                                 NetworkChecks.largePackets(links.failedWith(LinkEnd.LARGE_PACKETS_LOST).stream()
                                                 .map(this::nameOf)
                                                 .toList())
@@ -82,6 +84,15 @@ final class ShowDiagnosis {
                                 transfers(parts.getT1(), parts.getT3()))
                         .flatMap(checks -> checks)
                         .toList()));
+    }
+
+    private Stream<CheckJson> inviters() {
+        return links.lookups().entrySet().stream()
+                .filter(it -> links.lastFailure(it.getKey()).isPresent())
+                .map(it -> new CheckJson(
+                        "inviter",
+                        "There is no link with " + nameOf(it.getKey()) + ". " + HostLookup.explain(it.getValue()),
+                        HostLookup.REMEDY + " This node keeps looking that name up."));
     }
 
     private Stream<CheckJson> transfers(List<TransferJson> fetches, PeerSpeeds speeds) {

@@ -1,10 +1,12 @@
 package org.nonos.mesh.gateway.service.web.doctor;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.admin.peer.LinkJson;
 import org.nonos.mesh.gateway.member.MemberRow;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.link.HostLookup;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.member.MemberService;
@@ -32,7 +34,22 @@ final class ShowLink {
         NodeId peer = Params.node(node);
         return links.find(peer)
                 .map(ShowLink::linked)
-                .or(() -> members.find(peer).flatMap(member -> absence(member.row())))
+                .orElseGet(() -> withLookups(unlinked(peer), links.lookups().getOrDefault(peer, List.of())));
+    }
+
+    private static LinkJson withLookups(LinkJson link, List<HostLookup> lookups) {
+        return lookups.isEmpty()
+                ? link
+                : new LinkJson(
+                        link.state(),
+                        link.sentence() + " " + HostLookup.explain(lookups),
+                        (link.remedy() + " " + HostLookup.REMEDY).strip(),
+                        link.reason());
+    }
+
+    private LinkJson unlinked(NodeId peer) {
+        return members.find(peer)
+                .flatMap(member -> absence(member.row()))
                 .orElseGet(() -> links.isDialling(peer)
                         ? dialling(peer)
                         : links.lastFailure(peer)
