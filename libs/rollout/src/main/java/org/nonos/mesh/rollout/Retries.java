@@ -62,6 +62,13 @@ final class Retries {
         makeDue();
     }
 
+    /** Hurries only after a fault of the network. */
+    void repaired() {
+        if (last.filter(it -> it.kind() == RolloutFailure.Kind.TRANSIENT).isPresent()) {
+            hurry();
+        }
+    }
+
     void reset() {
         resetUntil(Long.MIN_VALUE);
     }

@@ -73,6 +73,10 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
                 ofRunning.makeDue();
                 ofNext.makeDue();
             }
+            case RolloutInput.Repaired() -> {
+                ofRunning.repaired();
+                ofNext.repaired();
+            }
             case RolloutInput.Retry() -> {
                 ofRunning.hurry();
                 ofNext.reset();

@@ -17,6 +17,9 @@ public sealed interface RolloutInput {
     /** The operator asks that whatever has failed be tried again now. */
     record Retry() implements RolloutInput {}
 
+    /** An outage has ended, so the attempts that the network has failed no longer count. */
+    record Repaired() implements RolloutInput {}
+
     /**
      * The running release could not be put to use, and the host has put its predecessor back. The failed release waits again, and the
      * host decides in {@link RolloutHost#prepare} whether it gets another attempt.

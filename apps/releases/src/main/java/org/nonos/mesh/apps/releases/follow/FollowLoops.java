@@ -1,5 +1,6 @@
 package org.nonos.mesh.apps.releases.follow;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.nonos.mesh.apps.releases.signal.Sleep;
@@ -33,7 +34,7 @@ final class FollowLoops<F extends LabelFollow> {
     private final Sleep carrier;
     private final FollowSignals signals;
     private final CandidateFetcher candidates;
-    private final Runnable unsubscribe;
+    private final List<Runnable> subscriptions;
     private Optional<LabelSource.Lookup> last = Optional.empty();
     private int quickRetriesLeft = QUICK_RETRIES;
     private long nextLookupForVisitorMillis = Long.MIN_VALUE;
@@ -55,7 +56,11 @@ final class FollowLoops<F extends LabelFollow> {
             carrier.wake();
         });
         this.candidates = new CandidateFetcher(parts.host(), follow);
-        this.unsubscribe = parts.inbox().subscribe(listener::wake);
+        this.subscriptions = List.of(
+                parts.inbox().subscribe(listener::wake), context.repairs().subscribe(() -> {
+                    signals.repaired();
+                    listener.wake();
+                }));
         this.pause = new FollowPause(
                 follow.every.orElse(null),
                 follow.spec().live(),
@@ -120,7 +125,7 @@ final class FollowLoops<F extends LabelFollow> {
 
     void close() {
         driver.close();
-        unsubscribe.run();
+        subscriptions.forEach(Runnable::run);
         wake();
     }
 

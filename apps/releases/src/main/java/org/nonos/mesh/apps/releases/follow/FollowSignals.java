@@ -3,6 +3,7 @@ package org.nonos.mesh.apps.releases.follow;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.nonos.mesh.apps.releases.signal.SignalInbox;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
@@ -10,6 +11,7 @@ import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.rollout.RolloutFailure;
+import org.nonos.mesh.rollout.RolloutInput;
 import org.nonos.mesh.rollout.RolloutStatus;
 import org.nonos.mesh.rollout.report.FollowerDetails;
 import org.nonos.mesh.rollout.signal.ZoneSignals;
@@ -25,6 +27,12 @@ final class FollowSignals {
     private static final int MAX_LOOKUPS = 7;
 
     private static final long FIRST_RETRY_MILLIS = 2 * Intervals.SECOND;
+
+    /** The nodes beyond a cut return over some seconds, so the label is read until this many lookups have succeeded. */
+    private static final int READS_AFTER_REPAIR = 2;
+
+    private static final int MAX_LOOKUPS_AFTER_REPAIR = 6;
+    private static final long REPAIR_PAUSE_MILLIS = 10 * Intervals.SECOND;
 
     private final FollowParts parts;
     private final ZoneContext context;
@@ -43,6 +51,11 @@ final class FollowSignals {
     private int lookups = MAX_LOOKUPS;
     private long dueAtMillis;
 
+    private final AtomicBoolean repaired = new AtomicBoolean();
+    private int readsLeft;
+    private int repairLookupsLeft;
+    private long repairLookupAtMillis;
+
     /** @param onChange runs when the follow's other threads may have new work */
     FollowSignals(FollowParts parts, LabelFollow follow, Runnable onChange) {
         this.parts = parts;
@@ -55,6 +68,51 @@ final class FollowSignals {
     /** Does what is due, and returns the milliseconds until it should be called again if no signal comes. */
     long advance() {
         readInbox();
+        long idleMillis = followSignal();
+        return idleMillis == 0 ? 0 : Math.min(idleMillis, catchUp());
+    }
+
+    /** Notes that an outage has ended, during which signals were lost. Any thread may call this method. */
+    void repaired() {
+        repaired.set(true);
+    }
+
+    private long catchUp() {
+        if (repaired.getAndSet(false) && !keepsItsInterval()) {
+            long atMillis = context.steadyMillis() + reactionMillis();
+            repairLookupAtMillis =
+                    readsLeft > 0 && repairLookupsLeft > 0 ? Math.min(repairLookupAtMillis, atMillis) : atMillis;
+            readsLeft = READS_AFTER_REPAIR;
+            repairLookupsLeft = MAX_LOOKUPS_AFTER_REPAIR;
+        }
+        if (readsLeft == 0 || repairLookupsLeft == 0) {
+            return Intervals.DAY;
+        }
+        if (context.steadyMillis() < repairLookupAtMillis) {
+            return repairLookupAtMillis - context.steadyMillis();
+        }
+        try {
+            readsLeft -= follow.watch(false).sighting().confirmed() ? 1 : 0;
+        } catch (ZoneFailure _) {
+            // The follow's status shows the failure.
+        }
+        repairLookupsLeft--;
+        repairLookupAtMillis = context.steadyMillis() + context.jitter(REPAIR_PAUSE_MILLIS);
+        follow.driver().report(new RolloutInput.Repaired());
+        onChange.run();
+        return 0;
+    }
+
+    /** A follow with a fixed interval keeps to it, unless it may be waiting for a repair. */
+    private boolean keepsItsInterval() {
+        return follow.every.isPresent() && follow.driver().status().phase() == RolloutStatus.Phase.CURRENT;
+    }
+
+    private long reactionMillis() {
+        return follow.spec().terms().listed() ? 0 : context.jitter(SignalInbox.MAX_HIDDEN_REACTION_MILLIS);
+    }
+
+    private long followSignal() {
         if (!isBehind()) {
             return Intervals.DAY;
         }
@@ -128,12 +186,10 @@ final class FollowSignals {
     }
 
     private void moved(ZoneVersion version) {
-        // A follow with a fixed interval keeps to it, unless it may be waiting for a repair.
-        if (follow.every.isPresent() && follow.driver().status().phase() == RolloutStatus.Phase.CURRENT) {
+        if (keepsItsInterval()) {
             return;
         }
-        long atMillis = context.steadyMillis()
-                + (follow.spec().terms().listed() ? 0 : context.jitter(SignalInbox.MAX_HIDDEN_REACTION_MILLIS));
+        long atMillis = context.steadyMillis() + reactionMillis();
         boolean behind = isBehind();
         dueAtMillis = behind ? Math.min(dueAtMillis, atMillis) : atMillis;
         signalled = behind && signalled.compareTo(version) > 0 ? signalled : version;

@@ -108,6 +108,27 @@ class FollowLoopsTest {
     }
 
     @Test
+    void aRepairEndsAPauseThatHasGrownDuringAnOutage() {
+        followUntilQuiet("seed");
+        offline = true;
+        watchFor(2 * Intervals.DAY);
+        assertThat(loops.follow().driver().status().lookupProblem()).isPresent();
+
+        offline = false;
+        lookups.clear();
+        long repairedAtMillis = time.nowMillis();
+        loops.follow().parts.context().repairs().announce();
+        for (long idleMillis = 0;
+                idleMillis < Intervals.DAY;
+                idleMillis = loops.signals().advance()) {
+            time.passMillis(idleMillis);
+        }
+
+        assertThat(lookups).hasSize(2).allMatch(it -> it - repairedAtMillis < 20 * Intervals.SECOND);
+        assertThat(loops.follow().driver().status().lookupProblem()).isEmpty();
+    }
+
+    @Test
     void aNodeThatStartsWithoutLinksRetriesQuicklyAtFirstAndRarelyLater() {
         offline = true;
         follow("seed");

@@ -2,6 +2,7 @@ package org.nonos.mesh.apps.sharing.zone;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,13 @@ public final class Schedule {
 
     public Schedule(ZoneContext context) {
         this.context = context;
+        context.repairs().subscribe(this::retryFailed);
+    }
+
+    /** Each further zone adds a second, so that the visits are spread out. */
+    private synchronized void retryFailed() {
+        List<Bytes32> failed = List.copyOf(backoffMillis.keySet());
+        failed.forEach(zone -> retryIn(zone, context.jitter((failed.size() + 2) * Intervals.SECOND)));
     }
 
     /** An earlier visit stays. */

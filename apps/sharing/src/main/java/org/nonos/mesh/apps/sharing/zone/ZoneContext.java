@@ -20,7 +20,8 @@ public record ZoneContext(
         RandomGenerator random,
         ZoneExecutor executor,
         Consumer<ZoneEvent> events,
-        ClockCheck clock) {
+        ClockCheck clock,
+        Repairs repairs) {
     /** A head outlasts all earlier ones by a month, in which readers learn that it has expired. */
     private static final long RETENTION_MILLIS = HeadSettings.MAX_LIFETIME_MILLIS + 30 * Intervals.DAY;
 
@@ -41,7 +42,8 @@ public record ZoneContext(
                 random,
                 executor,
                 events,
-                new ClockCheck(wallClock, steadyClock, () -> true));
+                new ClockCheck(wallClock, steadyClock, () -> true),
+                new Repairs());
     }
 
     public NodeId self() {

@@ -7,6 +7,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.apps.sharing.service.zone.disk.ZoneDisk;
 import org.nonos.mesh.apps.sharing.zone.ClockCheck;
+import org.nonos.mesh.apps.sharing.zone.Repairs;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneEvent;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
@@ -70,7 +71,8 @@ public class ZoneConfiguration {
                 gatewayRandom,
                 threads,
                 metrics::count,
-                new ClockCheck(channels.clock(), steady, new PeerClocks(links, rings, channels.clock())));
+                new ClockCheck(channels.clock(), steady, new PeerClocks(links, rings, channels.clock())),
+                new Repairs());
     }
 
     @Bean

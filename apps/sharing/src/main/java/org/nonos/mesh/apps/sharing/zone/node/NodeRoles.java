@@ -64,7 +64,8 @@ public record NodeRoles(
         ZoneResolver resolver,
         DirectLookup lookup,
         ReadTable reads,
-        ReportStore reportStore) {
+        ReportStore reportStore,
+        RepairWatch repairWatch) {
 
     public static NodeRoles open(
             ZoneContext context, ZoneNetwork network, HiddenServices services, ZoneStorage storage, ZoneLimits limits) {
@@ -124,7 +125,8 @@ public record NodeRoles(
                         tickets.direct(),
                         new FollowedZones(context, network, resolver, denied)),
                 new ReadTable(context, network, storage.ownPacks(), storage.cache(), denied),
-                reportStore);
+                reportStore,
+                new RepairWatch(context, network, limits.metered()));
         if (directory.size() == 0 && mirror.zones().isEmpty() && owned.zones().isEmpty()) {
             context.clock().assume();
         }
@@ -174,6 +176,7 @@ public record NodeRoles(
 
     /** About every second, from one thread. */
     public void tick() {
+        repairWatch.tick();
         ownerUpkeep.tick();
         mirrorUpkeep.tick();
         directory.tick();

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
@@ -34,7 +33,6 @@ public final class OwnerUpkeep {
     /** These zones are due for renewal, deletion or a new date once the clock is confirmed. */
     private final Set<Bytes32> awaitingClock = ConcurrentHashMap.newKeySet();
 
-    private final AtomicBoolean wasOffline = new AtomicBoolean();
     private volatile Optional<Consumer<Bytes32>> announcer = Optional.empty();
 
     public OwnerUpkeep(OwnerParts parts) {
@@ -45,6 +43,7 @@ public final class OwnerUpkeep {
         this.recheck = new MirrorRecheck(parts, zones -> visitWithin(zones, 0));
         this.schedule = new Schedule(context);
         this.statuses = new StatusTable(context.executor());
+        context.repairs().subscribe(this::retryUndelivered);
     }
 
     /**
@@ -137,10 +136,6 @@ public final class OwnerUpkeep {
     public void tick() {
         if (context.clock().isConfirmed()) {
             List.copyOf(awaitingClock).stream().filter(awaitingClock::remove).forEach(zone -> schedule.wake(zone, 0));
-        }
-        boolean offline = parts.network().isOffline();
-        if (wasOffline.getAndSet(offline) && !offline) {
-            retryUndelivered();
         }
         schedule.runDue(zone -> {
             long delayMillis = visit(zone);

@@ -24,6 +24,7 @@ import java.util.function.UnaryOperator;
 import org.nonos.mesh.apps.sharing.service.zone.disk.ZoneDisk;
 import org.nonos.mesh.apps.sharing.zone.ClockCheck;
 import org.nonos.mesh.apps.sharing.zone.InlineExecutor;
+import org.nonos.mesh.apps.sharing.zone.Repairs;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneEvent;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
@@ -129,7 +130,8 @@ public final class VirtualNode implements HiddenServices {
                 new ClockCheck(
                         this::wallMillis,
                         mesh::nowMillis,
-                        () -> mesh.nodes.values().stream().anyMatch(it -> !it.equals(this) && reaches(it))));
+                        () -> mesh.nodes.values().stream().anyMatch(it -> !it.equals(this) && reaches(it))),
+                new Repairs());
         storage = mesh.storage.apply(this);
         roles = NodeRoles.open(context, network, this, storage, limits);
         webAddress.ifPresent(roles.webMirror()::offerAt);
