@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.proof.receipt.ReceiptLimits;
 import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Manifest;
@@ -31,6 +32,10 @@ public final class ReceiptTable {
 
     /** Pending receipts that one question about a capsule has this node read. */
     private static final int MAX_READ = 64;
+
+    /** No node accepts a receipt that expires further ahead than this. */
+    private static final long MAX_AHEAD_CYCLES =
+            ReceiptLimits.DEFAULTS.futureToleranceCycles() + ReceiptLimits.DEFAULTS.maxLifetimeCycles();
 
     private static final int MAX_DOUBLED = 16_384;
 
@@ -257,12 +262,28 @@ public final class ReceiptTable {
         expired.forEach(key -> leaveTree(key, this::isOfUse));
         outside.after(new ByteWriter(Long.BYTES).i64(currentCycle).toArray())
                 .map(RecordKey::ofCycleKey)
+                .takeWhile(key -> key.cycle() <= currentCycle + MAX_AHEAD_CYCLES)
                 .filter(key -> kept.test(key.group()))
                 .limit(max)
                 .toList()
                 .forEach(key -> pinned.find(key).ifPresent(pin -> place(pin, true)));
         // What has just come back may be evicted again, which is no reason for another call.
         return evict(max + 1) > max || expired.size() == max;
+    }
+
+    /**
+     * Takes receipts out of the tree that were accepted under a wrong clock or cycle length, and that other nodes refuse. They are treated
+     * as expired ones.
+     *
+     * @param confirmedCycle is the current cycle, on which another node agrees. A clock that is behind must not empty the tree.
+     */
+    public void dropPostdated(long confirmedCycle, int max) {
+        for (RecordKey key : stored.expiringAfter(confirmedCycle + MAX_AHEAD_CYCLES)
+                .limit(max)
+                .toList()) {
+            stored.unwatch(key);
+            leaveTree(key, this::isOfUse);
+        }
     }
 
     /** Nobody needs a receipt for a publication if its publisher's own is here, or if it names somebody else. */

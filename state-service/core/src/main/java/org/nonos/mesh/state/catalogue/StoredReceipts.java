@@ -76,12 +76,24 @@ final class StoredReceipts {
         return rows.all(CatalogueTables.BY_EXPIRY).map(row -> RecordKey.ofCycleKey(row.key()));
     }
 
+    /** Returns the watched receipts that expire after this cycle. */
+    Stream<RecordKey> expiringAfter(long cycle) {
+        return rows.after(
+                        CatalogueTables.BY_EXPIRY,
+                        new ByteWriter(Long.BYTES).i64(cycle + 1).toArray())
+                .map(row -> RecordKey.ofCycleKey(row.key()));
+    }
+
+    void unwatch(RecordKey key) {
+        rows.delete(CatalogueTables.BY_EXPIRY, key.byCycle());
+    }
+
     List<RecordKey> takeExpired(long currentCycle, int max) {
         List<RecordKey> expired = watched()
                 .takeWhile(key -> key.cycle() < currentCycle)
                 .limit(max)
                 .toList();
-        expired.forEach(key -> rows.delete(CatalogueTables.BY_EXPIRY, key.byCycle()));
+        expired.forEach(this::unwatch);
         return expired;
     }
 }

@@ -43,6 +43,9 @@ public final class RootExchange implements Reconciliation.Listener {
     /** Peers announce at most this often; more is refused. */
     private static final long LEAST_GAP_MILLIS = 100;
 
+    /** One announcement removes at most this many postdated receipts, which takes some hundred milliseconds. */
+    private static final int MAX_POSTDATED = 4_096;
+
     private static final long LONGEST_PAUSE_MILLIS = 300_000;
     private static final long LONGEST_VAIN_PAUSE_MILLIS = 30_000;
 
@@ -226,6 +229,9 @@ public final class RootExchange implements Reconciliation.Listener {
         peer.size = peer.sizeOfNextRoots;
         peer.sizeOfNextRoots = 0;
         peer.heardAtMillis = nowMillis;
+        if (Math.abs(roots.cycle() - cycles.current()) <= 1 && !roots.receipts().equals(ours().receipts())) {
+            parts.catalogue().receipts().dropPostdated(cycles.current(), MAX_POSTDATED);
+        }
         RootsFrame ours = ours();
         if (announcer.hasManyPeers()) {
             peer.differs = unexplained.containsKey(from);
