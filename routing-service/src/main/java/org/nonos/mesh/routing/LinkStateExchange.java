@@ -1,10 +1,10 @@
 package org.nonos.mesh.routing;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Gatherers;
+import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.bound.TokenBuckets;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
@@ -16,7 +16,8 @@ import org.nonos.mesh.routing.topology.TopologyTable;
 
 /**
  * Takes in the link-states of other nodes. Gossip brings only new ones, and a node signs one every five minutes, so after a start
- * or an outage routing asks its first peers for those that they hold.
+ * routing asks its first peers for those that they hold. It also asks a peer that returns from beyond a partition, and gossips the
+ * news, because the rest of this node's part has missed the same lists.
  */
 final class LinkStateExchange {
 
@@ -24,13 +25,18 @@ final class LinkStateExchange {
     private static final int MAX_STATES = 512;
     private static final int MAX_ASKING = 1_024;
 
+    /** What a node learns within this time after its first link-state is no news to its peers. */
+    private static final long START_MILLIS = 30_000;
+
     private final Nodes nodes;
     private final TopologyTable topology;
     private final LinkStatePublisher publisher;
     private final TokenBuckets<NodeId> answers = new TokenBuckets<>(0.1, 8, MAX_ASKING);
 
     /** Holds, for each peer that was asked, how many more link-states it may send. */
-    private final Map<NodeId, Integer> allowances = new HashMap<>();
+    private final Map<NodeId, Integer> allowances = new NewestMap<>(MAX_ASKING);
+
+    private long firstHeardAtMillis = Long.MAX_VALUE;
 
     LinkStateExchange(Nodes nodes, TopologyTable topology, LinkStatePublisher publisher) {
         this.nodes = nodes;
@@ -41,8 +47,11 @@ final class LinkStateExchange {
     void linked(NodeId peer, Effects<RoutingEffect> out) {
         if (nodes.linked().size() == 1) {
             allowances.clear();
+            firstHeardAtMillis = Long.MAX_VALUE;
         }
-        if (allowances.size() < PEERS_ASKED && allowances.putIfAbsent(peer, MAX_STATES) == null) {
+        boolean returns = nodes.hasFewRelays() && (nodes.hasEndedOutage(peer) || !topology.holds(peer));
+        if (returns || (allowances.size() < PEERS_ASKED && !allowances.containsKey(peer))) {
+            allowances.put(peer, MAX_STATES);
             out.add(new RoutingEffect.Send(peer, new RollMessage.AskLinkStates()));
         }
     }
@@ -67,14 +76,21 @@ final class LinkStateExchange {
             return;
         }
         allowances.replace(peer, left);
+        boolean passesOn = nodes.hasFewRelays() && firstHeardAtMillis <= clocks.steadyMillis() - START_MILLIS;
         // Several peers send the same lists, so an old one is no fault here.
-        states.forEach(state -> take(state, clocks)
-                .filter(code -> !code.equals(TopologyTable.OLD))
-                .ifPresent(code -> out.add(new RoutingEffect.Refused(code))));
+        for (byte[] state : states) {
+            Optional<String> refusal = take(state, clocks);
+            refusal.filter(code -> !code.equals(TopologyTable.OLD))
+                    .ifPresent(code -> out.add(new RoutingEffect.Refused(code)));
+            if (refusal.isEmpty() && passesOn) {
+                out.add(new RoutingEffect.PublishLinkState(state));
+            }
+        }
     }
 
     /** Verifies a link-state and keeps it, or returns the reason for refusing it. */
     Optional<String> take(byte[] encoded, Clocks clocks) {
+        firstHeardAtMillis = Math.min(firstHeardAtMillis, clocks.steadyMillis());
         return switch (LinkState.decode(encoded)) {
             case Decoded.Refused<LinkState>(String code, String _) -> Optional.of(code);
             case Decoded.Ok<LinkState>(LinkState own)

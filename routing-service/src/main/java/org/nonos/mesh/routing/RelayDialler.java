@@ -62,6 +62,9 @@ final class RelayDialler {
     void linked(NodeId peer) {
         beganAtMillis.remove(peer);
         resting.remove(peer);
+        if (nodes.hasEndedOutage(peer)) {
+            resting.clear();
+        }
     }
 
     void failed(NodeId peer, long steadyMillis, Effects<RoutingEffect> out) {

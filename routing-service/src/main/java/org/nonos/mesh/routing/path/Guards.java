@@ -163,6 +163,9 @@ public final class Guards implements FirstHops {
     /** A link stands again: what was silent may answer. */
     public void linked(NodeId node) {
         guard(node).ifPresent(Guards::answered);
+        if (nodes.hasEndedOutage(node)) {
+            retryUnlinked();
+        }
     }
 
     private static void answered(Guard guard) {

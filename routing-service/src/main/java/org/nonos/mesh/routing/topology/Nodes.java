@@ -68,6 +68,7 @@ public final class Nodes {
     private int absentNetworks;
     private boolean fewRelays;
     private boolean fewHubs;
+    private @Nullable NodeId endedOutage;
 
     public Nodes(NodeId self, int limit) {
         this.self = self;
@@ -168,6 +169,11 @@ public final class Nodes {
         version++;
         node.unanswering = true;
         return true;
+    }
+
+    /** Returns whether the newest link is with this node, and is either the only one or a link with a node that was missed. */
+    public boolean hasEndedOutage(NodeId id) {
+        return id.equals(endedOutage);
     }
 
     /** Grows when a node on the roll is found absent, or is back. */
@@ -410,6 +416,7 @@ public final class Nodes {
     public void linkUp(NodeId id, String remoteAddress) {
         Relay node = place(id, true);
         if (node != null) {
+            endedOutage = linked.isEmpty() || node.unanswering || absent.contains(id) ? id : null;
             count(node, -1);
             if (linked.isEmpty()) {
                 byId.values().forEach(other -> other.unanswering = false);

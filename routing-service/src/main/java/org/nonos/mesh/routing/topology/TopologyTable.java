@@ -126,6 +126,11 @@ public final class TopologyTable {
                 .map(Entry::state);
     }
 
+    /** Returns whether a list of this node is held. It may have expired since the last {@link #dropExpired}. */
+    public boolean holds(NodeId issuer) {
+        return byIssuer.containsKey(issuer);
+    }
+
     /** Whether a list of this node is there and valid. */
     public boolean hasFresh(NodeId issuer, long nowMillis) {
         Entry entry = byIssuer.get(issuer);
