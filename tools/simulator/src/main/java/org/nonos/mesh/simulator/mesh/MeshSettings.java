@@ -64,6 +64,10 @@ record MeshSettings(
 
     /** Returns the settings of a mesh whose users accept shorter paths when it shrinks. */
     MeshSettings shortening() {
+        return with(Shortening.ALWAYS);
+    }
+
+    MeshSettings with(Shortening shortening) {
         return new MeshSettings(
                 cycles,
                 paddingMillis,
@@ -72,7 +76,7 @@ record MeshSettings(
                 radiusRule,
                 maxRecords,
                 fees,
-                paths.with(Shortening.ALWAYS),
+                paths.with(shortening),
                 rings,
                 verdicts);
     }

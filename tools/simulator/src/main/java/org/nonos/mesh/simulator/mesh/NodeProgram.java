@@ -314,6 +314,7 @@ final class NodeProgram {
                 new DiscoveryInput.Attached(node.id(), node.acceptsLinks() ? List.of(node.endpoint()) : List.of()));
         trust.tell(new TrustInput.Identified(node.id()));
         plane.tell(new ForwardingInput.RoutingAttached());
+        routing.tell(new RoutingInput.MeshClosed(node.network().isClosed()));
         routing.tell(new RoutingInput.CircuitLineUp());
         renewOnionKeys();
         state.start();

@@ -106,6 +106,7 @@ class LabelDeliveryTest extends WithMesh {
         owner.setLabel("shop", "stable", OLD);
         connect(false);
         owner.roles.owner().withdraw(owner.owned("shop"));
+        mesh.advance(Intervals.SECOND);
         assertThat(warnings()).containsExactly(Kind.LABELS_UNDELIVERED);
 
         connect(true);
