@@ -64,14 +64,14 @@ class OldOpenMeshIT {
                         Visibility.PUBLIC),
                 new Written(
                         "0.7.0",
-                        "5wnaawjx4g3hwzpw24plhrvf4p3kznbjcg3o6b22owt3zr7hnmpkbdib.mesh",
-                        "36493767330067d2a1de891d1128009a39deef10ab290210fb95cab995477dae",
-                        "24e4a7986ec93f9ed6d59bafdd5d92b64d43c0c2203dd91f6513abd832cd39d0",
-                        "0635aeb73a83124454bb215c214db73679e263c86972647a0e4f1f696a03369e",
-                        "c7931bd03560554b902c51f4adb2a8561540670b9ecb0f31fea1094c06ea76ed",
-                        "approved:5b91b08f",
-                        "bbe8f8010083",
-                        "69c5c8b3c62ed72e",
+                        "t5tbn4z3rmne2snscwzhcwlsoeddemmkzkhgc5cf7rvrpmj5uvdydvyb.mesh",
+                        "00a8a204702eb05d61836c0c0e2648e2db21e8c307cc68efa4635afb2b5b94d7",
+                        "87d8187774ad88f9e18f265eb510d93ec99219111e3d5a7ab39c9aef51444139",
+                        "9d59118e071ac37bd767037310811d4d186bf30c6103fa70763673a73224c44e",
+                        "b2c5cf09ce4e045181413644854749f69b45f4d1a818c8a0e3d1222b7d55e2e8",
+                        "approved:47487c6f",
+                        "a5ca3ad111e4",
+                        "8fefaa0a0f52483c",
                         Visibility.PRIVATE));
     }
 
