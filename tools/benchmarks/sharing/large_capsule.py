@@ -103,7 +103,8 @@ class Nodes:
         os.sync()
         with ThreadPoolExecutor(len(FETCHERS)) as threads:
             both = [
-                threads.submit(self.capsule, it, "fetch", capsule) for it in FETCHERS
+                threads.submit(self.capsule, it, "fetch", capsule, "--listed")
+                for it in FETCHERS
             ]
         began = min(it.result()["startedAtMillis"] for it in both)
         took = (max(it.result()["endedAtMillis"] for it in both) - began) / 1e3

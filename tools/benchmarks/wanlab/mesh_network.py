@@ -93,7 +93,8 @@ class MeshNetwork(Nodes):
         capsule = self.publish(file)
         file.unlink()
         until("the manifest", lambda: self.api(CLIENT, f"capsules/{capsule}"))
-        took = web.seconds(self.cli, CLIENT, "capsule", "fetch", capsule, "-o", file)
+        fetch = ("capsule", "fetch", capsule, "--listed", "-o", file)
+        took = web.seconds(self.cli, CLIENT, *fetch)
         if file.read_bytes() != content:
             raise OSError("the capsule came back wrong")
         yield "whole command, s", took

@@ -33,7 +33,7 @@ class BusyNodeTest extends WithFakeNode {
                 .on("POST capsules/" + CAPSULE + "/fetch", 202, "{\"transferId\":\"t1\"}")
                 .on("GET transfers/t1", 200, "{\"state\":\"done\"}");
 
-        assertThat(Ran.of("capsule", "fetch", CAPSULE, "--data", data.toString())
+        assertThat(Ran.of("capsule", "fetch", "--listed", CAPSULE, "--data", data.toString())
                         .status())
                 .isZero();
     }

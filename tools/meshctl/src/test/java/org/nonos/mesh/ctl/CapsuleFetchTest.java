@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.capsule.TransferJson;
@@ -37,6 +38,19 @@ class CapsuleFetchTest extends WithFakeNode {
         node.on(START, 202, "{\"transferId\":\"t1\"}")
                 .on("GET transfers/t1", 200, "{\"transferId\":\"t1\",\"state\":\"done\",\"verifiedChunks\":1}")
                 .onBytes(CONTENT, BYTES);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, ?unlisted=true, offers its copy to nobody", "true, '', announces this node's copy"})
+    void onlyAClosedMeshListsTheReaderUnasked(boolean closed, String query, String note) {
+        node.on(START, 500, "{}")
+                .on("GET realm", 200, "{\"closed\":" + closed + "}")
+                .on(START + query, 202, "{\"transferId\":\"t1\"}");
+
+        Ran ran = mesh(List.of("capsule", "fetch"), CAPSULE);
+
+        assertThat(ran.status()).isZero();
+        assertThat(ran.err()).contains(note);
     }
 
     @Test
@@ -207,7 +221,7 @@ class CapsuleFetchTest extends WithFakeNode {
     }
 
     private Ran fetch(String... arguments) {
-        return mesh(List.of("capsule", "fetch"), arguments);
+        return mesh(List.of("capsule", "fetch", "--listed"), arguments);
     }
 
     private static List<String> list(Path folder) throws IOException {

@@ -178,7 +178,8 @@ class CommandOutputTest extends WithFakeNode {
                 .on("GET transfers/t1", 200, """
                         {"transferId":"t1","state":"done","verifiedChunks":3,"reusedBytes":19900000,"legs":[]}""");
 
-        Ran ran = Ran.of("capsule", "fetch", CAPSULE, "--legs", "2", "--profile", "fast", "--data", data.toString());
+        Ran ran = Ran.of(
+                "capsule", "fetch", CAPSULE, "--listed", "--legs", "2", "--profile", "fast", "--data", data.toString());
 
         assertThat(ran.out()).endsWith("refused 0 shards, reused 19.9 MB of the previous version\n");
     }
@@ -190,7 +191,8 @@ class CommandOutputTest extends WithFakeNode {
                         {"transferId":"t1","state":"done","holders":["a","b","c"],"reusedBytes":19900000,
                          "servedBytes":12500000}""");
 
-        Ran ran = Ran.of("capsule", "fetch", CAPSULE, "--legs", "2", "--profile", "fast", "--data", data.toString());
+        Ran ran = Ran.of(
+                "capsule", "fetch", CAPSULE, "--listed", "--legs", "2", "--profile", "fast", "--data", data.toString());
 
         assertThat(ran.err()).endsWith(", 3 sources, 19.9 MB reused\n");
         assertThat(ran.out()).endsWith(", served 12.5 MB to other nodes meanwhile\n");
@@ -211,6 +213,7 @@ class CommandOutputTest extends WithFakeNode {
                 "capsule",
                 "fetch",
                 CAPSULE,
+                "--listed",
                 "--legs",
                 "2",
                 "--profile",
@@ -223,7 +226,7 @@ class CommandOutputTest extends WithFakeNode {
         assertThat(ran.status()).isZero();
         assertThat(ran.out()).isEqualTo("verified 4 chunks, rebuilt 1 of them from parities, refused 2 shards\n");
         assertThat(ran.err())
-                .startsWith("note: capsule fetch announces this node's copy to the mesh; mesh get does not\n"
+                .startsWith("note: this fetch announces this node's copy to the mesh; mesh get does not\n"
                         + "  fetching  [" + "#".repeat(30) + "] 21 B of 21 B")
                 .endsWith(", 1 leg\n");
         assertThat(target).hasBinaryContent(content);

@@ -23,7 +23,7 @@ class ExitStatusTest extends WithFakeNode {
         node.on("POST capsules/" + CAPSULE + "/fetch", 202, "{\"transferId\":\"t1\"}")
                 .on("GET transfers/t1", 200, "{\"state\":\"failed\",\"failure\":\"no holder answered\"}");
 
-        Ran ran = Ran.of("capsule", "fetch", CAPSULE, "--data", data.toString());
+        Ran ran = Ran.of("capsule", "fetch", "--listed", CAPSULE, "--data", data.toString());
 
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.err()).endsWith("error: the fetch failed: no holder answered\n");
@@ -34,7 +34,7 @@ class ExitStatusTest extends WithFakeNode {
         node.on("POST capsules/" + CAPSULE + "/fetch", 202, "{\"transferId\":\"t1\"}")
                 .on("GET transfers/t1", 200, "{\"state\":\"failed\",\"failure\":\"The disk is too full.\"}");
 
-        Ran ran = Ran.of("capsule", "fetch", CAPSULE, "--data", data.toString());
+        Ran ran = Ran.of("capsule", "fetch", "--listed", CAPSULE, "--data", data.toString());
 
         assertThat(ran.err()).endsWith("\nerror: The disk is too full.\n");
     }
@@ -91,7 +91,7 @@ class ExitStatusTest extends WithFakeNode {
     void sixtySixForWhatDoesNotExist() {
         refused(66, "error: there is no such thing\n", "trust", "nobody");
         refused(66, "error: there is no file /nowhere/at-all\n", "capsule", "publish", "/nowhere/at-all");
-        refused(66, "error: there is no such thing\n", "capsule", "fetch", CAPSULE, "--wait", "0");
+        refused(66, "error: there is no such thing\n", "capsule", "fetch", "--listed", CAPSULE, "--wait", "0");
     }
 
     @Test

@@ -113,7 +113,7 @@ class FeesCommandTest extends WithFakeNode {
     void unitsAreReadAsPeopleTypeThem(String typed, long units) {
         fetches("?fare=1&atMost=" + units, "fare 1");
 
-        Ran ran = mesh("capsule", "fetch", CAPSULE, "--fare", "1", "--at-most", typed);
+        Ran ran = mesh("capsule", "fetch", "--listed", CAPSULE, "--fare", "1", "--at-most", typed);
 
         assertThat(ran.out()).as(ran.err()).endsWith("circuits: fare 1\n");
         assertThat(ran.err()).doesNotContain("warning");
@@ -124,7 +124,8 @@ class FeesCommandTest extends WithFakeNode {
             strings = {"", "-5", "1,500k", "1.500M", "2,00", "1.5", "1,000.000", "0.0001k", "2MB", "9223372036854775808"
             })
     void whatIsNoNumberOfUnitsOrHasTwoReadingsStartsNoFetch(String typed) {
-        assertThat(mesh("capsule", "fetch", CAPSULE, "--at-most=" + typed).status())
+        assertThat(mesh("capsule", "fetch", "--listed", CAPSULE, "--at-most=" + typed)
+                        .status())
                 .isEqualTo(ExitCode.USAGE);
         assertThat(node.calls()).isEmpty();
     }
@@ -133,21 +134,22 @@ class FeesCommandTest extends WithFakeNode {
     void aHighFareIsWarnedOfAndAFetchThatWentFreeSaysWhy() {
         fetches("?fare=2", "free: fare 2 would leave you 40 relays of 300");
 
-        Ran ran = mesh("capsule", "fetch", CAPSULE, "--fare", "2");
+        Ran ran = mesh("capsule", "fetch", "--listed", CAPSULE, "--fare", "2");
 
         assertThat(ran.err()).startsWith("warning: few others pay fare 2, so relays can tell");
         assertThat(ran.out()).endsWith("circuits: free: fare 2 would leave you 40 relays of 300\n");
-        assertThat(mesh("capsule", "fetch", CAPSULE, "--fare", "4").status()).isEqualTo(ExitCode.USAGE);
+        assertThat(mesh("capsule", "fetch", "--listed", CAPSULE, "--fare", "4").status())
+                .isEqualTo(ExitCode.USAGE);
     }
 
     @Test
     void anOrdinaryFetchSpeaksOfFaresOnlyWhereItPaid() {
         fetches("", "free");
-        assertThat(mesh("capsule", "fetch", CAPSULE).out())
+        assertThat(mesh("capsule", "fetch", "--listed", CAPSULE).out())
                 .startsWith("verified")
                 .doesNotContain("circuits");
         fetches("", "fare 1");
-        assertThat(mesh("capsule", "fetch", CAPSULE).out()).endsWith("circuits: fare 1\n");
+        assertThat(mesh("capsule", "fetch", "--listed", CAPSULE).out()).endsWith("circuits: fare 1\n");
     }
 
     private void fetches(String query, String fare) {

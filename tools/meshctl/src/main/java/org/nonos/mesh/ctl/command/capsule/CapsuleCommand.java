@@ -22,6 +22,7 @@ import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.Terminal;
@@ -152,8 +153,9 @@ public final class CapsuleCommand {
     @Command(
             name = "fetch",
             mixinStandardHelpOptions = true,
-            description = "Downloads and verifies a capsule, and announces this node's copy so that others can"
-                    + " fetch from it.")
+            description =
+                    "Downloads and verifies a capsule. In a closed mesh, or with --listed, the node also offers its"
+                            + " copy to others.")
     static final class Fetch implements Callable<Integer> {
 
         @Mixin
@@ -192,6 +194,13 @@ public final class CapsuleCommand {
                 description = "When to request redundant (parity) data. With frugal, the default, it is requested only"
                         + " when other data is late. With fast, it is always requested.")
         String profile = "frugal";
+
+        @Option(
+                names = "--listed",
+                description =
+                        "Announce this node's copy, and exchange parts with the other nodes that fetch the capsule."
+                                + " They can then see that this node has it. A closed mesh and --direct imply this option.")
+        boolean listed;
 
         @Mixin
         RequireOption required = new RequireOption();
@@ -237,13 +246,16 @@ public final class CapsuleCommand {
         }
 
         private Answer<TransferJson> fetch(NodeClient client, String id, boolean terminal) {
+            boolean announces = listed || direct.isGiven() || RealmText.isClosed(client);
             return new CapsuleFetch(client, id, System.err, required)
                     .run(
-                            new FetchOptions(legs, profile, false, fare.fare, fare.atMost, direct.isGiven()),
+                            new FetchOptions(legs, profile, !announces, fare.fare, fare.atMost, direct.isGiven()),
                             waitSeconds,
                             new ProgressBar(System.err, terminal, "fetching "),
                             () -> System.err.println(
-                                    "note: capsule fetch announces this node's copy to the mesh; mesh get does not"));
+                                    announces
+                                            ? "note: this fetch announces this node's copy to the mesh; mesh get does not"
+                                            : "note: this node offers its copy to nobody; add --listed to help other nodes fetch the capsule"));
         }
 
         /** Returns false if reading has shown the node that its copy is damaged, and the output can be written again. */
