@@ -5,40 +5,98 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.AdminClient;
 import org.nonos.mesh.admin.AdminException;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.follow.FollowApi;
 import org.nonos.mesh.admin.receipt.NewReceiptJson;
 import org.nonos.mesh.admin.receipt.ReceiptApi;
 import org.nonos.mesh.admin.receipt.ReceiptJson;
+import org.nonos.mesh.admin.zone.ZoneApi;
 
 /** A node refuses in words what would hide less than before, until its user asks for the weaker thing. */
 @Weight(Weight.WAITING)
 class NoFallbackIT {
+    private static final String WHY = "Too few nodes are online for a path with two relays";
 
     @Test
-    void aMeshThatShrinksToTwoNodesFetchesOnlyWithConsent() throws IOException {
+    void inAnOpenMeshThatHasShrunkAnonymousWorkSaysWhyItWaitsAndNamedWorkGoesOn(@TempDir Path work) throws Exception {
         try (TestMesh mesh = TestMesh.of(5).start()) {
             mesh.awaitLinked();
+            TestNode publisher = mesh.node(1);
             TestNode reader = mesh.node(2);
+            Path app = Files.createDirectory(work.resolve("app"));
+            Files.writeString(app.resolve("version"), "1");
+            publisher.mesh("capsule", "publish", app, "--as", "stable.app").done();
+            reader.mesh(
+                            "name",
+                            "add",
+                            "app",
+                            publisher.client().send(ZoneApi.find("app")).link())
+                    .done();
             await().atMost(TestMesh.LIMIT)
                     .until(() -> reader.mesh("expose", "9").status() == 0);
             List.of(3, 4, 5).forEach(number -> mesh.node(number).stop());
             await().atMost(TestMesh.LIMIT)
                     .until(() -> TestMesh.fullStatus(reader.client()).toString().contains("ROUTING-NO-FULL-PATH"));
-            String capsule = publishFor(reader, mesh.node(1), "note");
 
-            assertThat(reader.mesh("capsule", "fetch", capsule).refused()).contains("allow-shortening");
             assertThat(reader.mesh("expose", "9").refused()).contains("--reduced-anonymity");
             reader.mesh("expose", "9", "--reduced-anonymity").done();
+            Files.writeString(app.resolve("version"), "2");
+            assertThat(publisher
+                            .mesh("capsule", "publish", app, "--as", "stable.app", "--version-label", "2")
+                            .refused())
+                    .contains(WHY, "allow-shortening");
+            assertThat(reader.mesh("get", "stable.app", "-o", work.resolve("got"))
+                            .refused())
+                    .contains(WHY, "--listed");
+            assertThat(reader.mesh("follow", "stable.app", "-o", work.resolve("hidden"), "--once")
+                            .refused())
+                    .contains(WHY, "--listed");
+            reader.mesh("seed", "stable.app", "--follow").done();
+            assertThat(reader.client().send(FollowApi.show("stable.app")).running())
+                    .extracting("version")
+                    .isEqualTo("2");
 
-            reader.restart("--mesh.routing.path.allow-shortening=true");
-            assertThat(TestMesh.fetch(reader, capsule).anonymity()).contains("no relay");
+            String capsule = publishFor(reader, publisher, "note");
+            CompletableFuture<Typed> unlisted = CompletableFuture.supplyAsync(
+                    () -> reader.mesh("capsule", "fetch", capsule), Thread::startVirtualThread);
+            await().atMost(TestMesh.LIMIT)
+                    .during(Duration.ofSeconds(2))
+                    .until(() -> reader.client()
+                            .list(CapsuleApi.transfers())
+                            .anyMatch(it -> it.knownWaitingFor() == TransferJson.WaitingFor.PATH
+                                    && it.anonymity().contains("--listed")));
+            String other = publishFor(reader, publisher, "other");
+            assertThat(reader.mesh("capsule", "fetch", other, "--listed", "--json")
+                            .done())
+                    .contains("no relay");
+
+            for (int number : List.of(3, 4, 5)) {
+                mesh.node(number).start();
+            }
+            Typed waited = unlisted.get(TestMesh.LIMIT.toSeconds(), TimeUnit.SECONDS);
+            waited.done();
+            assertThat(waited.err()).containsOnlyOnce(WHY);
+            await().atMost(TestMesh.LIMIT)
+                    .untilAsserted(() -> assertThat(publisher
+                                    .client()
+                                    .send(CapsuleApi.show(other))
+                                    .holders())
+                            .contains(TestMesh.address(reader)));
+            assertThat(publisher.client().send(CapsuleApi.show(capsule)).holders())
+                    .doesNotContain(TestMesh.address(reader));
         }
     }
 

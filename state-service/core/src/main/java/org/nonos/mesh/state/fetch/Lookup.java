@@ -67,6 +67,7 @@ final class Lookup {
     private int lists;
     private int denials;
     private boolean answered;
+    private Optional<String> heldBack = Optional.empty();
 
     /**
      * @param key is present if the capsule is private
@@ -128,6 +129,11 @@ final class Lookup {
         return answered;
     }
 
+    /** Returns routing's explanation if a node could not be asked because its path would have been too short. */
+    Optional<String> heldBack() {
+        return heldBack;
+    }
+
     private void ask(NodeId node, Effects<StateEffect> out) {
         met.add(node);
         List<StreamMessage> requests = List.of(
@@ -138,7 +144,9 @@ final class Lookup {
                 new GetAbout(
                         2, Records.HOLDERS, key.map(it -> it.alias(capsuleId)).orElse(capsuleId)));
         Inquiry inquiry = new Inquiry(sessions, requests, deadlineMillis, (replies, effects) -> {
-            open.remove(node);
+            Optional.ofNullable(open.remove(node))
+                    .flatMap(Inquiry::heldBack)
+                    .ifPresent(why -> heldBack = Optional.of(why));
             if (!replies.isEmpty()) {
                 answered = true;
                 key.ifPresentOrElse(

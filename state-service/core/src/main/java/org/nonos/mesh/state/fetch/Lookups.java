@@ -99,10 +99,7 @@ public final class Lookups {
         if (waiting.size() < MOST_WAITING && start(id, key, announced, Set.of(self), nowMillis)) {
             waiting.add(fetch);
         } else {
-            out.add(new StateEffect.Answer<>(
-                    fetch.ask(),
-                    Reply.refused(
-                            Reply.Why.BUSY, "Too many capsules are being looked for; try again in ten seconds.")));
+            refuse(fetch, Reply.Why.BUSY, "Too many capsules are being looked for; try again in ten seconds.", out);
         }
     }
 
@@ -198,6 +195,9 @@ public final class Lookups {
         new LinkedHashMap<>(running).forEach((capsuleId, lookup) -> {
             if (!lookup.advance(nowMillis, out)) {
                 running.remove(capsuleId);
+                lookup.heldBack()
+                        .filter(_ -> catalogue.manifest(capsuleId) == null)
+                        .ifPresent(why -> refuseWaiting(capsuleId, why, out));
                 if (lookup.hasOpened()) {
                     freshUntilMillis.put(capsuleId, nowMillis + FRESH_MILLIS);
                 }
@@ -215,6 +215,19 @@ public final class Lookups {
                 .toList();
         waiting.removeAll(decided);
         return decided;
+    }
+
+    /** The capsule may well exist, so its askers must not hear that it is unknown. */
+    private void refuseWaiting(Bytes32 capsuleId, String why, Effects<StateEffect> out) {
+        List<StateInput.NeedsManifest<?>> refused =
+                waiting.stream().filter(it -> it.capsuleId().equals(capsuleId)).toList();
+        waiting.removeAll(refused);
+        refused.forEach(request -> refuse(request, Reply.Why.NOT_HELD, why, out));
+    }
+
+    private static <A> void refuse(
+            StateInput.NeedsManifest<A> request, Reply.Why why, String sentence, Effects<StateEffect> out) {
+        out.add(new StateEffect.Answer<>(request.ask(), Reply.refused(why, sentence)));
     }
 
     /** Ends the lookup of a capsule's holders, which can outlast the fetch that has begun it. */

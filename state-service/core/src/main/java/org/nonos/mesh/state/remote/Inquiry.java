@@ -2,6 +2,7 @@ package org.nonos.mesh.state.remote;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
@@ -30,6 +31,7 @@ public final class Inquiry implements Sessions.SessionUser {
     private long session;
     private boolean sent;
     private Predicate<Way> acceptable = _ -> true;
+    private Optional<String> heldBack = Optional.empty();
 
     public Inquiry(Sessions sessions, List<StreamMessage> requests, long deadlineMillis, Listener listener) {
         this.sessions = sessions;
@@ -53,6 +55,11 @@ public final class Inquiry implements Sessions.SessionUser {
         session = sessions.register(this);
         out.add(new StateEffect.OpenLegs(
                 List.of(new StateEffect.LegOpening(session, node)), List.of(), FareOrder.USUAL, secrecy));
+    }
+
+    /** Returns routing's explanation if the inquiry has ended because its path would have been too short. */
+    public Optional<String> heldBack() {
+        return heldBack;
     }
 
     /** The listener is not told. */
@@ -85,6 +92,7 @@ public final class Inquiry implements Sessions.SessionUser {
 
     @Override
     public void ended(String reason, long nowMillis, Effects<StateEffect> out) {
+        heldBack = Secrecy.shortPathIn(reason);
         end(List.of(), out);
     }
 

@@ -161,6 +161,10 @@ abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, Fol
         try {
             LabelSource.Lookup lookup = read(recheck);
             driver.report(new RolloutInput.Sighted(lookup.sighting()));
+            lookup.heldBack()
+                    .filter(_ -> !lookup.sighting().confirmed())
+                    .ifPresent(why -> driver.report(new RolloutInput.LookupFailed(
+                            failureOf(new ZoneFailure(ZoneFailure.Reason.UNREACHABLE, why)))));
             return lookup;
         } catch (ZoneFailure e) {
             driver.report(new RolloutInput.LookupFailed(failureOf(e)));

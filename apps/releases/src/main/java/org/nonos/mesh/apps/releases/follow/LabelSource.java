@@ -12,8 +12,15 @@ import org.nonos.mesh.zone.ZoneLink;
 
 /** Where follows read their labels. Calls block, and fail with a {@link ZoneFailure}. */
 public interface LabelSource {
-    /** @param news waits at one node, and returns whether that has a later version, or nothing if it does not wait */
-    record Lookup(Sighting sighting, Supplier<Optional<Boolean>> news) {}
+    /**
+     * @param news waits at one node, and returns whether that has a later version, or nothing if it does not wait
+     * @param heldBack says why routing has let the lookup ask no other node
+     */
+    record Lookup(Sighting sighting, Supplier<Optional<Boolean>> news, Optional<String> heldBack) {
+        public Lookup(Sighting sighting, Supplier<Optional<Boolean>> news) {
+            this(sighting, news, Optional.empty());
+        }
+    }
 
     /** @param recheck whether one node's word that nothing has changed is enough */
     Lookup lookUp(FollowSpec spec, boolean recheck);

@@ -53,7 +53,8 @@ public final class TypedLabel implements LabelSource {
                         found,
                         spec.terms().listed()
                                 ? roles.reads().awaitNews(found, found.isolation())
-                                : roles.reads().awaitNews(found)));
+                                : roles.reads().awaitNews(found)),
+                roles.resolver().heldBack(found));
     }
 
     /** Returns the reader for the zone that has the last label. */

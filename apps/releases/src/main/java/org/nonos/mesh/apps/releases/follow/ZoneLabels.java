@@ -86,7 +86,8 @@ public record ZoneLabels(NodeRoles roles, ReportService reports) implements Labe
                 .isPresent();
         return new Lookup(
                 sightingOf(found, spec.name().label(), own),
-                () -> heeding(roles, found, roles.reads().awaitNews(found, found.isolation())));
+                () -> heeding(roles, found, roles.reads().awaitNews(found, found.isolation())),
+                roles.resolver().heldBack(found));
     }
 
     static FoundZone find(NodeRoles roles, ZoneLink link, boolean listed, boolean recheck) {

@@ -286,10 +286,11 @@ public final class SharedCircuits {
         String why = Objects.requireNonNullElse(
                 status.getDescription(), status.getCode().name());
         String sentence = "no circuit to the destination: " + why;
-        boolean toSelf = LayerRefusal.in(refused)
-                .filter(it -> it.code().equals(RoutingClient.DESTINATION_SELF))
-                .isPresent();
-        return toSelf ? new NoPathToSelf(sentence) : new StreamFailure(reason, sentence);
+        return switch (LayerRefusal.in(refused).map(LayerRefusal::code).orElse("")) {
+            case RoutingClient.DESTINATION_SELF -> new NoPathToSelf(sentence);
+            case Secrecy.SHORT_PATH -> new PathTooShort(why);
+            default -> new StreamFailure(reason, sentence);
+        };
     }
 
     private Carrier carrier(AcquireResponse circuit) {

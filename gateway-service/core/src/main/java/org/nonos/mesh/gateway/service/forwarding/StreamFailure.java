@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.nonos.mesh.onion.cell.EndReason;
 
 /** A stream broke off, or could not be had. The message is a sentence for the operator. */
-public sealed class StreamFailure extends IOException permits NoPathToSelf {
+public sealed class StreamFailure extends IOException permits NoPathToSelf, PathTooShort {
 
     private static final long serialVersionUID = 1L;
 

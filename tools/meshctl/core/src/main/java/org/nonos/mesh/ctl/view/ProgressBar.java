@@ -77,6 +77,12 @@ public final class ProgressBar implements LongConsumer, AutoCloseable {
         clear();
     }
 
+    /** Prints a line, also without a terminal. The next update draws the bar below that line. */
+    public void note(String line) {
+        clear();
+        out.println(line);
+    }
+
     /** Takes the bar off the terminal. */
     public void clear() {
         if (terminal && lastDraw != 0) {

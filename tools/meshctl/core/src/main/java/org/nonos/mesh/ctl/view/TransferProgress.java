@@ -41,6 +41,7 @@ public final class TransferProgress {
             NodeClient client, TransferJson started, ProgressBar bar, Consumer<TransferJson> watcher) {
         String id = started.transferId();
         Polling polling = new Polling(EARLY_POLL_MILLIS, POLL_MILLIS);
+        boolean explained = false;
         while (true) {
             // A layer of a busy machine may be late; the transfer goes on meanwhile.
             Answer<TransferJson> answer = Polling.retry(
@@ -61,6 +62,10 @@ public final class TransferProgress {
                     throw new CtlFailure(ExitCode.FAILED, failure(transfer));
                 }
                 case RUNNING, UNKNOWN -> {
+                    if (transfer.knownWaitingFor() == TransferJson.WaitingFor.PATH && !explained) {
+                        explained = true;
+                        bar.note("note: the fetch is waiting. " + PeerText.plain(transfer.anonymity()));
+                    }
                     bar.update(done, total, detail);
                     watcher.accept(transfer);
                 }

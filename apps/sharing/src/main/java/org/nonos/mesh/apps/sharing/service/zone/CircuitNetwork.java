@@ -3,8 +3,10 @@ package org.nonos.mesh.apps.sharing.service.zone;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -28,6 +30,7 @@ import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.FramedStream;
 import org.nonos.mesh.gateway.service.forwarding.MeshStream;
 import org.nonos.mesh.gateway.service.forwarding.NoPathToSelf;
+import org.nonos.mesh.gateway.service.forwarding.PathTooShort;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
 import org.nonos.mesh.gateway.service.forwarding.StreamServices;
@@ -57,6 +60,7 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
     private final CompletableFuture<NodeRoles> roles = new CompletableFuture<>();
     private final Map<Isolation, List<NodeId>> relays = new BoundedMap<>(MAX_SCOPES);
     private final Map<String, Route> routes = new BoundedMap<>(MAX_SCOPES);
+    private final Map<String, String> heldBack = Collections.synchronizedMap(new BoundedMap<>(MAX_SCOPES));
 
     CircuitNetwork(
             SharedCircuits circuits,
@@ -111,7 +115,7 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
         Set<NodeId> avoid = relaysBefore(isolation);
         long deadline = TimedPipe.deadlineNanos();
         try {
-            return new WireConnection(pipe(
+            ZoneConnection connection = new WireConnection(pipe(
                     switch (destination) {
                         case Destination.Directory(NodeId node) ->
                             circuits.open(
@@ -128,9 +132,19 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
                                     Route.OWNER,
                                     hidden.connect(address, OnionServices.FEATURE_PORT, token, avoid, deadline));
                     }));
+            heldBack.remove(isolation.scope());
+            return connection;
+        } catch (PathTooShort e) {
+            heldBack.put(isolation.scope(), e.sentence());
+            throw e;
         } catch (NoPathToSelf e) {
             return new InProcessConnection(roles.join().responder()::answer);
         }
+    }
+
+    @Override
+    public Optional<String> heldBack(Isolation isolation) {
+        return Optional.ofNullable(heldBack.get(isolation.scope()));
     }
 
     private ByteStream toMirror(NodeId mirror, Isolation isolation, String token, long deadlineNanos)

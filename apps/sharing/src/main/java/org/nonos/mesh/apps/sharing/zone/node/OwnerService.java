@@ -47,6 +47,7 @@ public final class OwnerService {
      * @param contacts the addresses of the invited mirrors, for the link
      * @param web the address at which browsers open the link
      * @param labels what other nodes and the capsule store know of the zone's labels
+     * @param heldBack says why routing lets the owner reach no other node
      */
     public record View(
             OwnedZone zone,
@@ -56,7 +57,8 @@ public final class OwnerService {
             List<Contact> contacts,
             Optional<WebAddress> web,
             Exposure exposure,
-            LabelState labels) {}
+            LabelState labels,
+            Optional<String> heldBack) {}
 
     /**
      * How a zone's labels stand outside this node's table of zones.
@@ -118,7 +120,8 @@ public final class OwnerService {
                         roles.tickets().contactsFor(it),
                         roles.webLinks().of(zone),
                         roles.ownerUpkeep().exposure(zone),
-                        labelState(it)));
+                        labelState(it),
+                        roles.ownerUpkeep().heldBack(zone)));
     }
 
     private LabelState labelState(OwnedZone zone) {

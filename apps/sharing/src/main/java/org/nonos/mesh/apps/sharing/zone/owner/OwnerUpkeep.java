@@ -118,6 +118,7 @@ public final class OwnerUpkeep {
         long endMillis = context.steadyMillis() + DELIVERY_WAIT_MILLIS;
         while (statuses.of(zone).has(OwnerWarning.Kind.LABELS_UNDELIVERED)
                 && !parts.network().isOffline()
+                && heldBack(zone).isEmpty()
                 && context.steadyMillis() < endMillis) {
             schedule.retryIn(zone, Intervals.SECOND);
             context.executor().newMailbox().take(Intervals.SECOND / 2);
@@ -127,6 +128,11 @@ public final class OwnerUpkeep {
 
     public Optional<DeliveredHeads.Delivered> delivered(Bytes32 zone) {
         return parts.deliveries().of(zone);
+    }
+
+    /** Returns why routing lets this zone's owner reach no other node. */
+    public Optional<String> heldBack(Bytes32 zone) {
+        return parts.network().heldBack(parts.tickets().isolationOf(zone));
     }
 
     public Route route(Bytes32 zone) {

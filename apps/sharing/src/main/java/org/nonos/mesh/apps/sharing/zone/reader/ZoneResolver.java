@@ -147,6 +147,10 @@ public final class ZoneResolver {
                     ZoneFailure.Reason.UNREACHABLE,
                     "The link leads to a server outside this node's mesh; mesh get --dial LINK fetches it from there, and shows that server your IP address.");
         }
+        Optional<String> heldBack = network.heldBack(isolation);
+        if (selector.highest().isEmpty() && heldBack.isPresent()) {
+            throw new ZoneFailure(ZoneFailure.Reason.UNREACHABLE, heldBack.get());
+        }
         selector.highest().ifPresent(head -> tell(link.address(), head));
         Decoded<ZoneContent> current = selector.content(context.nowMillis());
         ZoneContent content = ZoneFailure.require(
@@ -165,6 +169,11 @@ public final class ZoneResolver {
                         answers.holding(head).isEmpty() ? 0 : holders.size(), new Destination.Owner(service)));
         List<NodeId> witnesses = answers.witnesses(head);
         return new FoundZone(head, content, !witnesses.isEmpty(), holders, Optional.empty(), isolation, witnesses);
+    }
+
+    /** Returns why routing has let this lookup ask no other node. */
+    public Optional<String> heldBack(FoundZone found) {
+        return network.heldBack(found.isolation());
     }
 
     /** The highest head that a lookup has found. */

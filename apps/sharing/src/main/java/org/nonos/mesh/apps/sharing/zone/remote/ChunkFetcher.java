@@ -88,7 +88,9 @@ public final class ChunkFetcher {
                     .orElseThrow(
                             () -> new ZoneFailure(
                                     ZoneFailure.Reason.UNREACHABLE,
-                                    "No node that has these files could be reached; try again when its owner or a mirror is online."));
+                                    network.heldBack(isolation)
+                                            .orElse(
+                                                    "No node that has these files could be reached; try again when its owner or a mirror is online.")));
         } finally {
             cancel(pending);
         }

@@ -31,6 +31,11 @@ public interface ZoneNetwork {
         return Route.NONE;
     }
 
+    /** Returns why routing has refused the latest stream in this scope, if that was because its path would have been too short. */
+    default Optional<String> heldBack(Isolation isolation) {
+        return Optional.empty();
+    }
+
     /** No stream of this isolation will follow soon. An idle circuit costs two cells a minute for each hop. */
     default void release(Isolation isolation) {}
 

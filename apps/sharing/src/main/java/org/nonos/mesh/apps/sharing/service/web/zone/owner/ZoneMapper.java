@@ -120,6 +120,7 @@ public final class ZoneMapper {
 
     private static List<String> warnings(OwnerService.View view, boolean unprotected) {
         List<String> warnings = new ArrayList<>(view.status().warnings());
+        view.heldBack().filter(_ -> !warnings.isEmpty()).ifPresent(warnings::add);
         if (view.status().overtaken()) {
             warnings.add(OVERTAKEN);
         }
