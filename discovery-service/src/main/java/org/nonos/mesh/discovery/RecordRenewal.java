@@ -8,7 +8,9 @@ import org.nonos.mesh.protocol.discovery.NodeRecord;
 record RecordRenewal(SelfStatement self, RecordTable table, Alarms alarms, ReachabilityVotes votes) {
 
     void work(Clocks now, Effects<DiscoveryEffect> out) {
-        if (self.recordDue(now.wallMillis(), table.isLargeMesh()) && !alarms.signingRests(now.steadyMillis())) {
+        boolean settling = table.isSettling(now.steadyMillis());
+        if (self.recordDue(now.wallMillis(), table.isLargeMesh(), settling)
+                && !alarms.signingRests(now.steadyMillis())) {
             self.renew(now.wallMillis(), table.isLargeMesh(), out);
         }
     }

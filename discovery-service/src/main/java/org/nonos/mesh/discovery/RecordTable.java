@@ -39,12 +39,18 @@ final class RecordTable {
 
     private final Map<String, Integer> byBucket = new HashMap<>();
     private final Set<NodeId> guests = new HashSet<>();
+    private final Settling settling = new Settling();
     private int heardByBeacon;
     private boolean large;
     private VerifiedNodes verified = VerifiedNodes.NONE;
 
     RecordTable(DiscoveryLimits limits) {
         this.limits = limits;
+    }
+
+    /** Returns whether the mesh is small, and a node or a link has lately come or gone. */
+    boolean isSettling(long steadyMillis) {
+        return !isLargeMesh() && settling.goesOn(nodes.values(), steadyMillis);
     }
 
     @Nullable

@@ -256,13 +256,13 @@ final class SelfStatement {
         return lastSequence;
     }
 
-    /** In a large mesh a new anchor or evidence root waits until the record is signed for another reason. */
-    boolean recordDue(long nowMillis, boolean largeMesh) {
+    /** Unless a small mesh is settling, a new anchor or evidence root waits until the record is signed for another reason. */
+    boolean recordDue(long nowMillis, boolean largeMesh, boolean settling) {
         NodeRecord r = record;
         if (inTheWorks) {
             return false;
         }
-        if (stale || r == null || lagging && !largeMesh) {
+        if (stale || r == null || lagging && settling) {
             return true;
         }
         long ageMillis = nowMillis - r.stamp().issuedAtMillis();

@@ -80,8 +80,28 @@ class LargeMeshTest {
     }
 
     @Test
-    void oneNodeShortOfALargeMeshEveryPeerHasEachAnchorWithinSeconds() {
+    void aQuietSmallMeshRenewsItsRecordsHourlyAndNobodyExpires() {
         grow(RecordTable.LARGE_MESH_NODES - 1);
+        domain.frames = 0;
+        nodes.forEach(node -> node.other.clear());
+        int hours = 6;
+        for (int minute = 0; minute < 60 * hours; minute++) {
+            nodes.forEach(this::closeCycle);
+            domain.run(MINUTE);
+            assertThat(domain.allKnowAll()).as("minute %d", minute).isTrue();
+        }
+
+        assertThat(nodes)
+                .allSatisfy(node ->
+                        assertThat(node.others(DiscoveryEffect.OwnRecord.class)).hasSizeBetween(hours - 1, hours));
+        assertThat(domain.frames / nodes.size() / hours).isLessThan(60);
+    }
+
+    @Test
+    void whileASmallMeshIsSettlingEveryPeerHasEachAnchorWithinSeconds() {
+        grow(RecordTable.LARGE_MESH_NODES - 2);
+        join();
+        domain.run(MINUTE);
         Node node = nodes.getFirst();
         closeCycle(node);
         domain.run(3_000);
