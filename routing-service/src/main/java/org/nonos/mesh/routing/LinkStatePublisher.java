@@ -14,7 +14,7 @@ import org.nonos.mesh.routing.topology.Relay;
 import org.nonos.mesh.routing.topology.TopologyTable;
 
 /**
- * When our own link-state is signed and published: once an interval, and sooner after a change that matters to others.
+ * When our own link-state is signed and published: before it expires, within an interval of any change, and sooner after a change that matters to others.
  * Sequence numbers follow the clock, so they grow over a restart without being stored; one heard back from before moves
  * them on.
  *
@@ -40,6 +40,7 @@ final class LinkStatePublisher {
     private Set<NodeId> listed = Set.of();
     private long lastSequence;
     private long nextMillis = Long.MIN_VALUE;
+    private long intervalEndMillis = Long.MIN_VALUE;
     private long earliestMillis = Long.MIN_VALUE;
     private long apartMillis = GATHER_MILLIS;
     private boolean linksChanged;
@@ -70,6 +71,7 @@ final class LinkStatePublisher {
     void linksChanged(long steadyMillis) {
         if (!linksChanged) {
             linksChanged = true;
+            nextMillis = Math.min(nextMillis, Math.max(intervalEndMillis, steadyMillis + GATHER_MILLIS));
             if (steadyMillis - apartMillis > earliestMillis) {
                 apartMillis = GATHER_MILLIS;
             }
@@ -120,7 +122,8 @@ final class LinkStatePublisher {
         linksChanged = false;
         signingSinceMillis = steadyMillis;
         earliestMillis = steadyMillis + apartMillis;
-        nextMillis = steadyMillis + limits.linkStateMillis();
+        intervalEndMillis = steadyMillis + limits.linkStateMillis();
+        nextMillis = Math.max(intervalEndMillis, steadyMillis + limits.linkStateLifeMillis() * 3 / 4);
         expiresAtMillis = nowMillis + limits.linkStateLifeMillis();
         lastSequence = Math.max(nowMillis, lastSequence + 1);
         listed = nodes.linkedMembers().map(Relay::id).collect(Collectors.toUnmodifiableSet());

@@ -17,8 +17,8 @@ package org.nonos.mesh.routing;
  * @param createBurstPerPeer and at once; 90
  * @param createsPerSecond CREATE cells answered for all; 100: a tenth of one core
  * @param createBurst and at once; 200
- * @param linkStateMillis how often the own link-state is signed anew; 5 minutes
- * @param linkStateLifeMillis how long it is valid; 15 minutes
+ * @param linkStateMillis how soon any change of its links makes the node sign a new link-state; 5 minutes
+ * @param linkStateLifeMillis how long it is valid; 24 minutes. An unchanged one is renewed after three quarters of that
  */
 public record RoutingLimits(
         int maxNodes,
@@ -39,7 +39,7 @@ public record RoutingLimits(
         long linkStateLifeMillis) {
 
     public static final RoutingLimits DEFAULT = new RoutingLimits(
-            4096, 256, 16, 128, 2, 10_000, 3_000, 600_000, 180_000, 6, 10, 90, 100, 200, 300_000, 900_000);
+            4096, 256, 16, 128, 2, 10_000, 3_000, 600_000, 180_000, 6, 10, 90, 100, 200, 300_000, 1_440_000);
 
     public RoutingLimits {
         require("max-nodes", maxNodes, 8, 1 << 20);

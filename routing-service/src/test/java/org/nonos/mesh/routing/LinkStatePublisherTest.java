@@ -25,10 +25,20 @@ class LinkStatePublisherTest {
     private long atMillis;
 
     @Test
-    void aNodeWhoseLinksStandSignsOneListInFiveMinutes() {
+    void aNodeWhoseLinksStandSignsOneListInEighteenMinutes() {
         linkWithWellKnown(1, 16);
-        pass(MINUTE_MILLIS * 31);
-        assertThat(signedAtMillis).hasSize(7);
+        pass(MINUTE_MILLIS * 40);
+        assertThat(signedAtMillis).containsExactly(0L, 18 * MINUTE_MILLIS, 36 * MINUTE_MILLIS);
+    }
+
+    @Test
+    void aChangeThatHardlyMattersIsToldFiveMinutesAfterTheLastList() {
+        linkWithWellKnown(1, 16);
+        pass(MINUTE_MILLIS);
+        nodes.linkDown(id(16));
+        publisher.linksChanged(atMillis);
+        pass(MINUTE_MILLIS * 10);
+        assertThat(signedAtMillis).containsExactly(0L, 5 * MINUTE_MILLIS);
     }
 
     @Test

@@ -2,13 +2,14 @@ package org.nonos.mesh.trust;
 
 import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
+import org.nonos.mesh.protocol.retry.Backoff;
 
 /**
  * How often a node speaks. Every statement reaches every node, so in a large mesh each node speaks more rarely, and what one
  * node hears in an hour stays the same.
  *
  * @param nodes how many this node knows of, itself included
- * @param intervalMillis between two summaries to one peer in a small mesh
+ * @param intervalMillis between two summaries to one peer in a small mesh, while the two differ
  */
 record Pace(IntSupplier nodes, long intervalMillis) {
 
@@ -19,6 +20,8 @@ record Pace(IntSupplier nodes, long intervalMillis) {
 
     /** Between two batches of statements in the whole mesh, on average. */
     private static final long MESH_BATCH_MILLIS = 180_000;
+
+    private static final int LONGEST_QUIET_INTERVALS = 90;
 
     // Anybody can make the mesh look larger; these bound what that does.
     private static final long LONGEST_ROUND_MILLIS = 3_600_000;
@@ -31,6 +34,11 @@ record Pace(IntSupplier nodes, long intervalMillis) {
     /** Whether what waits for no batch goes out by gossip. Each peer of an offender states it, and all would hear each. */
     boolean gossipsOffences() {
         return nodes.getAsInt() <= GOSSIPING_MESH;
+    }
+
+    /** In a small mesh, a node repeats itself to a peer after these pauses, for as long as the two agree. */
+    Backoff quiet() {
+        return new Backoff(intervalMillis, LONGEST_QUIET_INTERVALS * intervalMillis);
     }
 
     /** In a large mesh, between two questions to one peer drawn at random. */

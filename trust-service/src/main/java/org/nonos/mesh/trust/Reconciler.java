@@ -23,7 +23,8 @@ import org.nonos.mesh.protocol.wire.Hashes;
 /**
  * Makes the evidence of linked nodes equal. Each side sends summaries; who sees a difference says what it holds of the
  * issuers that differ, and gets what it lacks. Both sides do so, and every exchange only adds, so they meet. In a
- * large mesh a node shows its root to one peer a round, and takes what that peer has.
+ * large mesh a node shows its root to one peer a round, and takes what that peer has. In a small one it tells each peer, ever
+ * more rarely while they agree.
  */
 final class Reconciler {
 
@@ -36,6 +37,7 @@ final class Reconciler {
     private final PeerSchedule schedule;
     private final RandomGenerator random;
     private final Map<NodeId, Peer> peers = new TreeMap<>();
+    private long seenChanges;
 
     Reconciler(EvidenceSet evidence, TrustLimits limits, Pace pace, RandomGenerator random) {
         this.evidence = evidence;
@@ -51,6 +53,8 @@ final class Reconciler {
         final TokenBucket questions;
         long summarisedAtMillis = Long.MIN_VALUE / 2;
         long pagedAtMillis = Long.MIN_VALUE / 2;
+        /** The last pause between summaries, or 0 if the two have differed since. */
+        long pauseMillis;
 
         @Nullable
         Bytes32 root;
@@ -106,15 +110,25 @@ final class Reconciler {
     }
 
     long nextMillis() {
-        return schedule.nextMillis();
+        return hasNews() ? Long.MIN_VALUE : schedule.nextMillis();
+    }
+
+    private boolean hasNews() {
+        return seenChanges != evidence.changes() && pace.isSmall();
     }
 
     void tick(long nowMillis, Step out) {
+        if (hasNews()) {
+            // One summary shows whether gossip has brought the change to everybody.
+            seenChanges = evidence.changes();
+            peers.keySet().forEach(id -> schedule.plan(id, nowMillis + Pace.jittered(pace.intervalMillis(), random)));
+        }
         for (NodeId id : schedule.takeDue(nowMillis)) {
             Peer peer = Objects.requireNonNull(peers.get(id));
             peer.summarisedAtMillis = nowMillis;
             if (pace.isSmall()) {
-                schedule.plan(id, nowMillis + Pace.jittered(pace.intervalMillis(), random));
+                peer.pauseMillis = pace.quiet().after(peer.pauseMillis);
+                schedule.plan(id, nowMillis + Pace.jittered(peer.pauseMillis, random));
                 out.add(send(id, Objects.equals(evidence.root(), peer.root) ? rootOnly() : page(peer)));
             } else {
                 out.add(send(id, rootOnly()));
@@ -132,6 +146,7 @@ final class Reconciler {
         if (summary.root().equals(evidence.root())) {
             return;
         }
+        hurry(id, peer, nowMillis);
         if (summary.issuers().isEmpty()) {
             // The peer thought us equal, or it is our turn in its round. Told what we hold, it asks.
             if (evidence.size() > 0) {
@@ -149,6 +164,13 @@ final class Reconciler {
             out.add(send(id, page(peer)));
         }
         ask(id, peer, differing(summary, evidence.room(rank)), nowMillis, out);
+    }
+
+    private void hurry(NodeId id, Peer peer, long nowMillis) {
+        if (pace.isSmall()) {
+            peer.pauseMillis = 0;
+            schedule.plan(id, nowMillis + pace.intervalMillis());
+        }
     }
 
     /** From a random one on, so that all get their turn where one question does not hold them. */

@@ -19,7 +19,7 @@ import org.nonos.mesh.trust.ring.RingProtocol;
  */
 final class RingExchange {
 
-    /** In a small mesh, said again after so many intervals though nothing has changed: an answer may have been lost. */
+    /** In a small mesh, said again after so many intervals though nothing has changed, and then ever more rarely: an answer may have been lost. */
     private static final int QUIET_INTERVALS = 6;
 
     private final RingProtocol rings;
@@ -40,6 +40,9 @@ final class RingExchange {
     private static final class Peer {
         /** What it named last that this node lacked: asked for once, since this node may have no room for it. */
         List<RingName> lacked = List.of();
+
+        /** The last pause before a repetition, or 0 after news. */
+        long pauseMillis;
 
         long notBeforeMillis = Long.MIN_VALUE;
         long answerByMillis = Long.MIN_VALUE;
@@ -74,7 +77,7 @@ final class RingExchange {
     void tick(long nowMillis, Step out) {
         if (toldNews != news()) {
             toldNews = news();
-            peers.keySet().forEach(id -> schedule.plan(id, nowMillis));
+            peers.forEach((id, peer) -> hurry(id, peer, nowMillis));
         }
         for (NodeId id : schedule.takeDue(nowMillis)) {
             Peer peer = Objects.requireNonNull(peers.get(id));
@@ -86,11 +89,18 @@ final class RingExchange {
         }
     }
 
+    private void hurry(NodeId id, Peer peer, long nowMillis) {
+        peer.pauseMillis = 0;
+        schedule.plan(id, nowMillis);
+    }
+
     private void ask(NodeId id, Peer peer, long nowMillis, Step out) {
         peer.notBeforeMillis = nowMillis + Pace.jittered(pace.intervalMillis(), random);
         peer.answerByMillis = nowMillis + Reconciler.ANSWER_MILLIS;
         if (pace.isSmall()) {
-            schedule.plan(id, nowMillis + QUIET_INTERVALS * pace.intervalMillis());
+            peer.pauseMillis = Math.max(
+                    QUIET_INTERVALS * pace.intervalMillis(), pace.quiet().after(peer.pauseMillis));
+            schedule.plan(id, nowMillis + peer.pauseMillis);
         }
         out.add(Reconciler.send(id, new TrustMessage.Rings(rings.names())));
     }
@@ -109,7 +119,7 @@ final class RingExchange {
         List<RingName> lacked = new ArrayList<>(theirs.names());
         lacked.removeAll(new HashSet<>(rings.names()));
         if (!peer.lacked.containsAll(lacked)) {
-            schedule.plan(id, now.steadyMillis());
+            hurry(id, peer, now.steadyMillis());
         }
         peer.lacked = lacked;
         List<byte[]> records = rings.recordsBeyond(theirs.names(), now.wallMillis());

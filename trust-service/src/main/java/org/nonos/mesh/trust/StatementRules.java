@@ -9,7 +9,10 @@ import org.nonos.mesh.protocol.trust.EvidenceKey;
 final class StatementRules {
 
     /** In a small mesh, whatever has changed is stated after so many cycles. */
-    static final int QUIET_CYCLES = 60;
+    static final int QUIET_CYCLES = 360;
+
+    /** Fewer new positives wait for that long, because every node pays for each statement. An idle link earns this many in two hours. */
+    static final int MIN_GROWTH = 24;
 
     /** Statements in one batch of a large mesh. */
     static final int BATCH = 8;
@@ -71,7 +74,8 @@ final class StatementRules {
         if (one.hasNewNegatives() || tally.sequence() == 0) {
             return true;
         }
-        boolean grown = tally.positives() * 4 >= tally.publishedPositives() * 5;
+        boolean grown = tally.positives() * 4 >= tally.publishedPositives() * 5
+                && tally.positives() >= tally.publishedPositives() + MIN_GROWTH;
         return cycle > tally.publishedCycle() && grown || cycle >= tally.publishedCycle() + QUIET_CYCLES;
     }
 

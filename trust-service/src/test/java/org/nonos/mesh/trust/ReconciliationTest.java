@@ -36,23 +36,23 @@ class ReconciliationTest {
     }
 
     @Test
-    void nodesThatAgreeExchangeNothingButRoots() {
+    void nodesThatAgreeExchangeOnlyAFewSummaries() {
         SimulatedMesh mesh = new SimulatedMesh(3, 1, SETTINGS, TrustLimits.defaults());
         mesh.link((a, b) -> true);
         observeAtRandom(mesh, new Random(1), 50);
         mesh.run(60_000);
         assertThat(mesh.roots()).hasSize(1);
 
+        // By then the links' uptime has been stated for the first time.
+        mesh.run(19 * 60_000);
         mesh.nodes().forEach(node -> node.effects.clear());
-        mesh.run(60_000);
+        mesh.run(30 * 60_000);
 
         assertThat(mesh.nodes()).allSatisfy(node -> {
             assertThat(sent(node, TrustMessage.SUMMARY))
-                    .hasSizeBetween(10, 16)
-                    .allSatisfy(payload -> assertThat(payload).hasSize(34));
-            assertThat(sent(node, TrustMessage.RINGS))
-                    .as("to two peers once a minute, to be sure")
-                    .hasSizeBetween(2, 4);
+                    .as("to two peers about four times an hour")
+                    .hasSizeBetween(4, 6);
+            assertThat(sent(node, TrustMessage.RINGS)).hasSizeBetween(2, 6);
             assertThat(sent(node, TrustMessage.HAVE)).isEmpty();
             assertThat(sent(node, TrustMessage.RECORDS)).isEmpty();
             assertThat(sent(node, TrustMessage.RING_RECORDS)).isEmpty();

@@ -110,9 +110,9 @@ class RestoredFolderTest {
         mesh.run(MINUTE);
         restored.restartWith(List.of());
         mesh.run(MINUTE);
-        restored.observe(mesh.node(1).id(), EvidenceClass.PROOF, 10, 0);
+        restored.observe(mesh.node(1).id(), EvidenceClass.PROOF, 25, 0);
         mesh.run(2 * MINUTE);
-        assertThat(stated(mesh.node(2), EvidenceClass.PROOF).positives()).isEqualTo(40);
+        assertThat(stated(mesh.node(2), EvidenceClass.PROOF).positives()).isEqualTo(55);
     }
 
     @Test

@@ -85,6 +85,14 @@ class TrustCoreTest {
     }
 
     @Test
+    void aFewMorePositivesAreNotWorthAStatement() {
+        stated(1, 0, START);
+        observe(core, PEER, EvidenceClass.PROOF, StatementRules.MIN_GROWTH - 1, 0, START + CYCLE);
+
+        assertThat(signs(core.step(new TrustInput.Tick(), START + 2 * CYCLE))).isEmpty();
+    }
+
+    @Test
     void whateverHasChangedIsStatedAfterTheQuietSpan() {
         stated(100, 0, START);
         observe(core, PEER, EvidenceClass.PROOF, 1, 0, START + CYCLE);

@@ -20,7 +20,7 @@ public record RoutingLimitSettings(
         @DefaultValue("100") int createsPerSecond,
         @DefaultValue("200") int createBurst,
         @DefaultValue("300000") long linkStateMillis,
-        @DefaultValue("900000") long linkStateLifeMillis) {
+        @DefaultValue("1440000") long linkStateLifeMillis) {
 
     RoutingLimits toLimits() {
         return new RoutingLimits(

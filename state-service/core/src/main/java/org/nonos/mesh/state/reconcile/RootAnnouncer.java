@@ -23,6 +23,10 @@ import org.nonos.mesh.state.message.SizeFrame;
 final class RootAnnouncer {
 
     static final long LONGEST_GAP_MILLIS = 300_000;
+
+    /** A node with few peers repeats its roots to each of them, so it does that more rarely. */
+    private static final long LONGEST_GAP_TO_EACH_MILLIS = 900_000;
+
     static final int MANY_PEERS = 8;
 
     private final Timing timing;
@@ -130,7 +134,7 @@ final class RootAnnouncer {
     private long gap(Told last, boolean same, long nowMillis) {
         long idle = timing.rootsIdleMillis();
         if (same) {
-            return Math.max(idle, Math.min(LONGEST_GAP_MILLIS, 2 * last.gapMillis()));
+            return Math.max(idle, Math.min(LONGEST_GAP_TO_EACH_MILLIS, 2 * last.gapMillis()));
         }
         return nowMillis - announcedAtMillis < idle ? timing.rootsChangedMillis() : idle;
     }

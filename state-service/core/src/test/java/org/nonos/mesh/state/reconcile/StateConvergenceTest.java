@@ -170,7 +170,7 @@ class StateConvergenceTest {
         mesh.run(900_000);
         long before = frames(one);
         mesh.run(3_600_000);
-        assertThat(frames(one) - before).isBetween(10L, 16L);
+        assertThat(frames(one) - before).isBetween(3L, 6L);
 
         mesh.gossip = false;
         one.publish("new", new byte[] {1});
