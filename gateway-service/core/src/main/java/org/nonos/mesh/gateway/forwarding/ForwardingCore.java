@@ -40,15 +40,26 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
     private final MemoryGuard memory;
     private final byte[][] batch = new byte[BATCH_CELLS][];
 
+    /** @param pads whether idle links are padded; if not, peers are asked not to pad either */
+    public ForwardingCore(
+            NodeId self,
+            GatewayLimits limits,
+            boolean pads,
+            RelayCryptography cryptography,
+            ProofCycles cycles,
+            CellArena arena,
+            RandomGenerator random) {
+        this(self, limits, pads ? PaddingWish.WANTED : PaddingWish.REFUSED, cryptography, cycles, arena, random);
+    }
+
     /**
-     * @param pads whether idle links are padded; if not, peers are asked not to pad either
      * @param arena buffers of cells that come in are of it
      * @param random secure in production
      */
     public ForwardingCore(
             NodeId self,
             GatewayLimits limits,
-            boolean pads,
+            PaddingWish padding,
             RelayCryptography cryptography,
             ProofCycles cycles,
             CellArena arena,
@@ -59,7 +70,7 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
         this.fares = new FareSide(circuits, cycles);
         this.origins = new OriginSide(circuits, streams, hopCycles, fares.origins, cryptography);
         this.relays = new RelaySide(self, circuits, streams, hopCycles, cryptography);
-        this.upkeep = new LinkUpkeep(circuits, cycles, pads);
+        this.upkeep = new LinkUpkeep(circuits, cycles, padding);
         this.links = new LinkSide(circuits, origins, relays, upkeep, fares);
         this.memory = new MemoryGuard(circuits);
         hopCycles.anchors(() -> upkeep.anchorFor(cycles.cycleAt(circuits.wallMillis)));

@@ -41,16 +41,16 @@ final class LinkUpkeep {
     private final Circuits circuits;
     private final GuardLink guard;
     private final ProofCycles cycles;
-    private final boolean pads;
+    private final PaddingWish padding;
     private long anchorCycle = Long.MIN_VALUE / 2;
     private byte[] anchor = new byte[32];
     /** The clock's cycle when the links were last looked at. */
     private long seenCycle;
 
-    LinkUpkeep(Circuits circuits, ProofCycles cycles, boolean pads) {
+    LinkUpkeep(Circuits circuits, ProofCycles cycles, PaddingWish padding) {
         this.circuits = circuits;
         this.cycles = cycles;
-        this.pads = pads;
+        this.padding = padding;
         this.guard = new GuardLink(circuits, cycles.lengthMillis());
     }
 
@@ -62,7 +62,7 @@ final class LinkUpkeep {
 
     void ownCircuitBegins(NodeId firstHop) {
         PlaneLink link = circuits.links.get(firstHop);
-        if (pads && link != null) {
+        if (padding == PaddingWish.WANTED && link != null) {
             guard.circuitBegins(link).forEach(this::begin);
         }
     }
@@ -71,12 +71,13 @@ final class LinkUpkeep {
         return guard.is(link)
                 ? new ControlBody.LinkPadding(
                         circuits.limits.linkPaddingLowMillis(), circuits.limits.linkPaddingHighMillis())
-                : pads ? NO_NEED : NEVER;
+                : padding == PaddingWish.REFUSED ? NEVER : NO_NEED;
     }
 
     /** Padded if one end wants it and neither refuses. */
     private void agree(PlaneLink link) {
-        ControlBody.LinkPadding wish = pads && !link.peersWish.equals(NO_NEED) ? link.peersWish : ownWish(link);
+        ControlBody.LinkPadding wish =
+                padding != PaddingWish.REFUSED && !link.peersWish.equals(NO_NEED) ? link.peersWish : ownWish(link);
         ControlBody.LinkPadding agreed = wish.equals(NO_NEED) ? NEVER : wish;
         link.padding.agree(agreed.lowMillis(), agreed.highMillis());
         if (link.padding.isOn()) {

@@ -22,6 +22,7 @@ public final class KeepAlive {
     private final long patienceMillis;
     private final long restingMillis;
     private boolean watched;
+    private boolean metered;
     private long usedAtMillis;
     private long pingedAtMillis;
     private long unansweredSinceMillis = NOT_ASKED;
@@ -62,8 +63,9 @@ public final class KeepAlive {
             return Due.CLOSE;
         }
         boolean busy = nowMillis - usedAtMillis < BUSY_INTERVALS * intervalMillis;
-        boolean roundTripIsOld = nowMillis - pingedAtMillis >= restingMillis * (busy || watched ? 1 : 10);
-        long idleMillis = watched ? WATCHED_INTERVALS * intervalMillis : restingMillis;
+        boolean closely = watched && !metered;
+        boolean roundTripIsOld = nowMillis - pingedAtMillis >= restingMillis * (busy || closely ? 1 : 10);
+        long idleMillis = closely ? WATCHED_INTERVALS * intervalMillis : restingMillis;
         if (reads && !roundTripIsOld && nowMillis - heardAtMillis < (busy ? intervalMillis : idleMillis)) {
             return Due.NOTHING;
         }
@@ -75,6 +77,11 @@ public final class KeepAlive {
     /** Shortens the silence that an idle link may have before a ping, and renews its round trip about once a minute. */
     public void watch() {
         watched = true;
+    }
+
+    /** One end pays for its bytes, so the idle link is pinged no more often than a stranger's, even if it is watched. */
+    public void meter() {
+        metered = true;
     }
 
     public boolean isWatched() {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.event.EventCore;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
+import org.nonos.mesh.gateway.forwarding.PaddingWish;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.realm.RealmGate;
 import org.nonos.mesh.gateway.service.attach.AttachmentHandler.GatewayParts;
@@ -37,6 +38,7 @@ import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.PinStore;
 import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
+import org.nonos.mesh.gateway.service.link.LinkSettings;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.link.PeerNames;
 import org.nonos.mesh.gateway.service.member.ReplicaProperties;
@@ -50,6 +52,7 @@ import org.nonos.mesh.gateway.service.realm.RealmKeyFile;
 import org.nonos.mesh.gateway.service.traffic.MonthlyTraffic;
 import org.nonos.mesh.gateway.traffic.TrafficStage;
 import org.nonos.mesh.kit.boot.MeshProperties;
+import org.nonos.mesh.kit.boot.MeteredDefaults;
 import org.nonos.mesh.kit.boot.RealmSpelling;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
@@ -197,9 +200,11 @@ public class GatewayAutoConfiguration {
             SecureRandom gatewayRandom,
             Refusals gatewayRefusals,
             HiddenMode hidden,
-            LinkFanout gatewayLinkFanout) {
+            LinkFanout gatewayLinkFanout,
+            Environment environment) {
+        LinkSettings settings = properties.linkSettings().withMetered(MeteredDefaults.isMetered(environment));
         return new Links(
-                hidden.isOn() ? properties.linkSettings().hiding() : properties.linkSettings(),
+                hidden.isOn() ? settings.hiding() : settings,
                 properties.limits(),
                 gatewayGate,
                 gatewayHybridIdentity,
@@ -249,7 +254,7 @@ public class GatewayAutoConfiguration {
         ForwardingCore core = new ForwardingCore(
                 gatewayIdentity.key().nodeId(),
                 properties.limits(),
-                properties.linkPadding(),
+                PaddingWish.of(properties.linkPadding(), gatewayLinks.gate().isClosed()),
                 RelayCryptography.production(),
                 mesh.cycles(),
                 gatewayLinks.arena(),
@@ -440,7 +445,7 @@ public class GatewayAutoConfiguration {
             MeterRegistry registry) {
         GatewayMetrics.register(registry, gatewayLinks, gatewayForwarding);
         // A burst is padding, and would use up seconds of a cap.
-        if (properties.linkPadding() && properties.bandwidthCapBytes() == 0) {
+        if (!Boolean.FALSE.equals(properties.linkPadding()) && properties.bandwidthCapBytes() == 0) {
             gatewayLinks.startProbing();
         }
 

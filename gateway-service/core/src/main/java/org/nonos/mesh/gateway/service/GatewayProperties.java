@@ -45,7 +45,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     once the node has issued an invitation or a ticket
  * @param router its IPv4 address; empty: that of the default route
  * @param correctClock whether the node goes by its peers' time where this machine's clock is wrong
- * @param linkPadding whether links to guards are padded, in both directions
+ * @param linkPadding whether links to guards are padded, in both directions; null: in an open mesh, or where the peer asks for it
  * @param bandwidthCapBytes a second, for all links together, in each direction; 0: no cap
  * @param monthlyTrafficBytes limits the traffic of links and the web mirror in a month; 0 means that there is no limit
  * @param monthlyTrafficResetDay is the day of the month on which the count starts again
@@ -75,7 +75,7 @@ public record GatewayProperties(
         @Nullable Boolean portMapping,
         @DefaultValue("") String router,
         @DefaultValue("true") boolean correctClock,
-        @DefaultValue("true") boolean linkPadding,
+        @Nullable Boolean linkPadding,
         @DefaultValue("0") int bandwidthCapBytes,
         @DefaultValue("0") long monthlyTrafficBytes,
         @DefaultValue("1") int monthlyTrafficResetDay,
@@ -135,6 +135,7 @@ public record GatewayProperties(
                 requirePostQuantum,
                 dialHostNames,
                 bandwidthCapBytes,
+                false,
                 false,
                 new DialFilter(
                         dialScope,

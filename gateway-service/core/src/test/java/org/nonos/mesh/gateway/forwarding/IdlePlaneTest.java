@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.onion.cell.Cell;
@@ -83,6 +85,17 @@ class IdlePlaneTest {
         assertThat(mesh.plane(1).figures().linkCycles()).isEqualTo(11);
         new Bystander(mesh, 1).livesOn();
         assertThat(mesh.of(1, ForwardingEffect.Refused.class)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({", false, true", ", true, false", "true, true, true", "false, false, false"})
+    void aClosedMeshPadsOnlyForAMemberThatAsks(@Nullable Boolean setting, boolean closed, boolean padded) {
+        PaddingWish others = PaddingWish.of(null, closed);
+        TestPlanes mesh = TestPlanes.wishing(PaddingWish.of(setting, closed), others, others, others);
+        mesh.guard(1);
+        mesh.pass(600_000);
+        assertThat(mesh.plane(0).figures().paddingSent() > 0).isEqualTo(padded);
+        assertThat(mesh.plane(1).figures().paddingSent() > 0).isEqualTo(padded);
     }
 
     @Test

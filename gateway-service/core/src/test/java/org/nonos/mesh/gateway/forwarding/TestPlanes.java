@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.GatewayLimitsBuilder;
@@ -83,14 +84,19 @@ final class TestPlanes {
     }
 
     TestPlanes(int nodes, GatewayLimits limits, IntPredicate pads) {
-        this(nodes, limits, pads, CRYPTOGRAPHY);
+        this(nodes, limits, node -> pads.test(node) ? PaddingWish.WANTED : PaddingWish.REFUSED, CRYPTOGRAPHY);
     }
 
     static TestPlanes withClearCells(int nodes) {
-        return new TestPlanes(nodes, GatewayLimits.defaults(), node -> true, new ClearCells());
+        return new TestPlanes(nodes, GatewayLimits.defaults(), node -> PaddingWish.WANTED, new ClearCells());
     }
 
-    private TestPlanes(int nodes, GatewayLimits limits, IntPredicate pads, RelayCryptography cryptography) {
+    static TestPlanes wishing(PaddingWish... wishes) {
+        return new TestPlanes(wishes.length, GatewayLimits.defaults(), node -> wishes[node], CRYPTOGRAPHY);
+    }
+
+    private TestPlanes(
+            int nodes, GatewayLimits limits, IntFunction<PaddingWish> padding, RelayCryptography cryptography) {
         this.limits = limits;
         time.passMillis(1_000_000_000L);
         for (int i = 0; i < nodes; i++) {
@@ -101,7 +107,7 @@ final class TestPlanes {
             planes.put(
                     id,
                     new ForwardingCore(
-                            id, limits, pads.test(i), cryptography, CYCLES, new CellArena(64), new Random(i)));
+                            id, limits, padding.apply(i), cryptography, CYCLES, new CellArena(64), new Random(i)));
             seen.put(id, new ArrayList<>());
             hosts.put(id, new SimulatedHost(time, 0));
             loops.put(

@@ -44,6 +44,19 @@ class KeepAliveTest {
         assertThat(now - heard).isBetween(35_000L, 40_000L);
     }
 
+    @Test
+    void aMeteredMemberIsPingedOnceAMinuteAndGivenUpWithinSeventySeconds() {
+        KeepAlive alive = new KeepAlive(GatewayLimits.defaults(), false, -1_000_000);
+        alive.watch();
+        alive.meter();
+        assertThat(alive.look(true, false, -1_000_000, 0)).isEqualTo(KeepAlive.Due.PING);
+        for (long now = 5_000; now < 55_000; now += 5_000) {
+            assertThat(alive.look(true, false, 0, now)).isEqualTo(KeepAlive.Due.NOTHING);
+        }
+        assertThat(alive.look(true, false, 0, 55_000)).isEqualTo(KeepAlive.Due.PING);
+        assertThat(alive.look(true, false, 0, 70_000)).isEqualTo(KeepAlive.Due.CLOSE);
+    }
+
     @ParameterizedTest
     @CsvSource({"true, 55", "false, 550"})
     void anIdleLinkOnWhichThePeerTalksIsStillPingedForItsRoundTrip(boolean watched, int seconds) {

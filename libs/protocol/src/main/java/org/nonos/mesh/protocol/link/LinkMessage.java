@@ -10,7 +10,7 @@ public enum LinkMessage {
     GOODBYE(4),
     CLOCK_ASK(5),
     CLOCK(6),
-    /** The sender takes {@link #SHORT_CELL}, and bears long silence. */
+    /** The sender takes {@link #SHORT_CELL}, and bears long silence. An optional byte of flags says whether it is metered. */
     RESTS(7),
     SHORT_CELL(8),
     /** An {@link IdentityProof}. */

@@ -451,9 +451,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             case PROBE_ASK -> standing.serveProbe();
             case PROBE -> standing.probeArrived(frame.payload());
             case PROBE_RESULT -> standing.probeReported(frame.payload());
-            case RESTS -> {
-                // Every peer rests.
-            }
+            case RESTS -> standing.peerRests(frame.payload());
             case SHORT_CELL -> node.refused("bad-short-cell");
             case EVENTS -> node.listener().events(standing, frame.payload());
             case KEY_PROOF -> {

@@ -12,6 +12,7 @@ import java.util.List;
  * @param postQuantumRequired whether a link without ML-KEM is refused
  * @param lookUpNames whether endpoints that peers advertise may be names
  * @param capBytesPerSecond for all links together, in each direction; 0: no cap
+ * @param metered whether idle links are pinged as seldom as possible, by both ends
  * @param hidden nothing is dialled or accepted but through an overlay
  * @param dialFilter limits the addresses that are dialled
  */
@@ -22,6 +23,7 @@ public record LinkSettings(
         boolean postQuantumRequired,
         boolean lookUpNames,
         long capBytesPerSecond,
+        boolean metered,
         boolean hidden,
         DialFilter dialFilter) {
 
@@ -32,12 +34,34 @@ public record LinkSettings(
             boolean postQuantumRequired,
             boolean lookUpNames,
             long capBytesPerSecond) {
-        this(bind, advertised, loopback, postQuantumRequired, lookUpNames, capBytesPerSecond, false, DialFilter.NONE);
+        this(
+                bind,
+                advertised,
+                loopback,
+                postQuantumRequired,
+                lookUpNames,
+                capBytesPerSecond,
+                false,
+                false,
+                DialFilter.NONE);
+    }
+
+    public LinkSettings withMetered(boolean paysForBytes) {
+        return new LinkSettings(
+                bind,
+                advertised,
+                loopback,
+                postQuantumRequired,
+                lookUpNames,
+                capBytesPerSecond,
+                paysForBytes,
+                hidden,
+                dialFilter);
     }
 
     /** The same, for a node whose links all run over an overlay. */
     public LinkSettings hiding() {
         return new LinkSettings(
-                bind, List.of(), loopback, postQuantumRequired, false, capBytesPerSecond, true, dialFilter);
+                bind, List.of(), loopback, postQuantumRequired, false, capBytesPerSecond, metered, true, dialFilter);
     }
 }

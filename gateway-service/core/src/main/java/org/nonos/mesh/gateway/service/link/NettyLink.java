@@ -62,6 +62,9 @@ final class NettyLink implements Link {
     /** An older round trip is measured again when the operator looks at it. */
     private static final long CURRENT_MILLIS = 10_000;
 
+    /** This flag in RESTS says that the sender pays for its bytes. */
+    private static final byte METERED = 1;
+
     private final LinkNode node;
     private final KeepAlive keepAlive;
     private final RateProbe probe = new RateProbe();
@@ -458,11 +461,21 @@ final class NettyLink implements Link {
             congestion.start();
             keepQueueShort();
         }
+        boolean metered = node.settings().metered();
+        if (metered) {
+            keepAlive.meter();
+        }
         // Without this frame, a node of release 0.6.0 would ping every few seconds and send no short cells.
-        send(new Frame(Layer.GATEWAY, LinkMessage.RESTS.wireNumber(), new byte[0]));
+        send(new Frame(Layer.GATEWAY, LinkMessage.RESTS.wireNumber(), metered ? new byte[] {METERED} : new byte[0]));
         askTime();
         ping();
         channel.eventLoop().schedule(() -> tick(heardAtMillis), limits.pingIntervalMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    void peerRests(byte[] flags) {
+        if (flags.length > 0 && (flags[0] & METERED) != 0) {
+            keepAlive.meter();
+        }
     }
 
     private void tick(LongSupplier heardAtMillis) {

@@ -67,6 +67,7 @@ final class TestNode implements AutoCloseable, LinkListener {
                 false,
                 0,
                 false,
+                false,
                 filter);
         SecureRandom random = new SecureRandom();
         LinkTls own = tls != null ? tls : new LinkTls(identity, random, System::currentTimeMillis, true);
