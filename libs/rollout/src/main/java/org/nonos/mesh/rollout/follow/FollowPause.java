@@ -9,12 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The wait between two rounds of a follow. Waiting at a mirror keeps a circuit busy, so it is done only while the zone changes. After
- * that the pauses grow with the time for which it has been quiet.
+ * that the pauses grow with the time for which it has been quiet, unless signals announce its changes.
  */
 public final class FollowPause {
     private static final long ACTIVE_MILLIS = Duration.ofMinutes(10).toMillis();
     private static final long EXPECTED_MILLIS = Duration.ofMinutes(1).toMillis();
     private static final long USUAL_MILLIS = Duration.ofMinutes(20).toMillis();
+    private static final long SIGNALLED_MILLIS = Duration.ofMinutes(40).toMillis();
     private static final long METERED_MILLIS = Duration.ofHours(3).toMillis();
     private static final int QUIET_PER_PAUSE = 4;
     private static final long FIRST_RETRY_MILLIS = 5_000;
@@ -49,6 +50,7 @@ public final class FollowPause {
     private String version = "";
     private long changedAtMillis;
     private boolean metered;
+    private volatile boolean signalled;
     private boolean succeeded;
 
     /** Whether a node has said that there is a later version. */
@@ -72,6 +74,11 @@ public final class FollowPause {
         this.mirror = mirror;
         this.clock = clock;
         this.sleeper = sleeper;
+    }
+
+    /** From now on, signals announce the changes, so a lookup only makes up for a missed one. */
+    public void relyOnSignals() {
+        signalled = true;
     }
 
     /** Treats the zone as changing for a minute, because there is a sign of a new version. Any thread may call it. */
@@ -111,8 +118,15 @@ public final class FollowPause {
             waitAtMirror();
         } else {
             retryMillis = FIRST_RETRY_MILLIS;
-            sleeper.sleep(jitter(metered ? METERED_MILLIS : Math.min(USUAL_MILLIS, quietMillis() / QUIET_PER_PAUSE)));
+            sleeper.sleep(jitter(quietPauseMillis()));
         }
+    }
+
+    private long quietPauseMillis() {
+        if (metered) {
+            return METERED_MILLIS;
+        }
+        return signalled ? SIGNALLED_MILLIS : Math.min(USUAL_MILLIS, quietMillis() / QUIET_PER_PAUSE);
     }
 
     private long quietMillis() {

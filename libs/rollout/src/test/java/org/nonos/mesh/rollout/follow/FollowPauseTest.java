@@ -55,6 +55,20 @@ class FollowPauseTest {
     }
 
     @Test
+    void aLabelIsRecheckedSeldomAsSoonAsItIsQuietButAtLeastHourly() throws InterruptedException {
+        FollowPause pause = pause(false, new FollowPause.News(false, true, false));
+        pause.relyOnSignals();
+        pause.await(at("1.1"));
+
+        for (int round = 0; round < 1_000; round++) {
+            long beganAtMillis = nowMillis;
+            pause.await(at("1.1"));
+            assertThat(Duration.ofMillis(nowMillis - beganAtMillis))
+                    .isBetween(Duration.ofMinutes(20), Duration.ofHours(1));
+        }
+    }
+
+    @Test
     void aLiveFollowWaitsAllTheTime() throws InterruptedException {
         roundsPerDay(pause(true, new FollowPause.News(false, true, true)));
 

@@ -68,6 +68,10 @@ final class FollowLoops<F extends LabelFollow> {
                 context.steadyClock(),
                 watcher::forMillis,
                 context.random());
+        // No signal announces the changes of a shared folder.
+        if (!(follow instanceof FolderFollow folder && folder.subject.shared())) {
+            pause.relyOnSignals();
+        }
     }
 
     F follow() {

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.apps.releases.node.ReportService;
+import org.nonos.mesh.apps.releases.report.ReportSender;
 import org.nonos.mesh.apps.releases.report.ReportedLabel;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.Mailbox;
@@ -94,7 +95,7 @@ public final class FollowReporter {
                 .submit(
                         PREFIX + spec.name().text(),
                         new ReportedLabel(link, spec.name().label()),
-                        spec.terms().listed(),
+                        new ReportSender.Manner(spec.terms().listed(), spec.live()),
                         report,
                         nextInMillis);
     }

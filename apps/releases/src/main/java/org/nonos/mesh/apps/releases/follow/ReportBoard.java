@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.apps.releases.node.ReportService;
 import org.nonos.mesh.apps.releases.report.ReportReader;
+import org.nonos.mesh.apps.releases.report.ReportSender;
 import org.nonos.mesh.apps.releases.report.ReportedLabel;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.remote.Isolation;
@@ -43,7 +44,13 @@ public interface ReportBoard extends FollowReports.Sender {
         return new ReportBoard() {
             @Override
             public Optional<String> send(FollowSpec spec, FollowerReport report, OptionalLong nextInMillis) {
-                return reports.sender().submit(follow, label.get(), listed, report, nextInMillis);
+                return reports.sender()
+                        .submit(
+                                follow,
+                                label.get(),
+                                new ReportSender.Manner(listed, spec.live()),
+                                report,
+                                nextInMillis);
             }
 
             @Override

@@ -60,7 +60,7 @@ public record ReportService(NodeRoles roles, ReportSender sender, ReportReader r
 
     /** Returns once another node has the report. {@link ReportSender#submit} explains the parameters. */
     public void send(String follow, ReportedLabel target, FollowerReport report, OptionalLong nextInMillis) {
-        Optional<String> problem = sender.submit(follow, target, false, report, nextInMillis);
+        Optional<String> problem = sender.submit(follow, target, ReportSender.Manner.USUAL, report, nextInMillis);
         if (problem.isPresent()) {
             throw new ZoneFailure(ZoneFailure.Reason.UNREACHABLE, problem.get());
         }

@@ -23,6 +23,7 @@ import org.nonos.mesh.apps.sharing.zone.remote.ZoneNetwork;
 import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
 import org.nonos.mesh.apps.sharing.zone.store.RowTable;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.rollout.report.FollowerReport;
@@ -40,6 +41,12 @@ import org.nonos.mesh.zone.ZoneVersion;
 public final class ReportSender {
     private static final int MAX_FOLLOWS = 512;
     private static final int HEARTBEATS_PER_ROUND = 12;
+
+    // Each heartbeat costs a circuit, at this node and at every relay, so the pauses grow while a follow has nothing to
+    // say.
+    private static final Backoff HEARTBEATS = new Backoff(5 * Intervals.MINUTE, Intervals.HOUR);
+    private static final Backoff METERED_HEARTBEATS = new Backoff(Intervals.HOUR, 4 * Intervals.HOUR);
+
     private static final long FIRST_RETRY_MILLIS = 2 * Intervals.SECOND;
     private static final long LINGER_MILLIS = 30 * Intervals.SECOND;
     private static final long FAREWELL_MILLIS = Intervals.DAY;
@@ -80,10 +87,18 @@ public final class ReportSender {
         }
     }
 
+    /**
+     * @param listed whether the follow announces its copies, so that its reports need not wait for a full path
+     * @param live whether readers must notice soon that the follow has died, however long it has been quiet
+     */
+    public record Manner(boolean listed, boolean live) {
+        public static final Manner USUAL = new Manner(false, false);
+    }
+
     private final ZoneContext context;
     private final ZoneNetwork network;
     private final Function<Bytes32, Optional<ZoneHead>> heads;
-    private final long heartbeatMillis;
+    private final Backoff heartbeatPauses;
     private final long installation;
     private final RowTable<Row> rows;
     private final Schedule farewells;
@@ -100,9 +115,10 @@ public final class ReportSender {
         this.context = context;
         this.network = network;
         this.heads = heads;
-        this.heartbeatMillis = metered ? Intervals.HOUR : 5 * Intervals.MINUTE;
+        this.heartbeatPauses = metered ? METERED_HEARTBEATS : HEARTBEATS;
         this.rows = tables.openConcealed("reporting", Row.FORMAT);
         this.farewells = new Schedule(context);
+        context.repairs().subscribe(() -> channels.values().forEach(channel -> channel.repaired = true));
         this.installation = installation != 0
                 ? installation
                 : rows.values().mapToLong(Row::installation).max().orElse(0);
@@ -133,15 +149,14 @@ public final class ReportSender {
      * Sends the report if it has changed or a heartbeat is due. This call blocks.
      *
      * @param follow tells this node's follows apart, and stays the same across restarts
-     * @param listed whether the follow announces its copies, so that its reports need not wait for a full path
      * @param nextInMillis is present in the last report of a run, and says how soon the follow counts as silent
      * @return why no other node has the report, or nothing if one has
      */
     public Optional<String> submit(
-            String follow, ReportedLabel target, boolean listed, FollowerReport report, OptionalLong nextInMillis) {
+            String follow, ReportedLabel target, Manner manner, FollowerReport report, OptionalLong nextInMillis) {
         Channel channel = channelOf(new Row(follow, target, 0, installation));
-        channel.listed = listed;
-        return channel.submit(report, nextInMillis);
+        channel.listed = manner.listed();
+        return channel.submit(report, nextInMillis, manner.live());
     }
 
     private synchronized Channel channelOf(Row row) {
@@ -203,22 +218,35 @@ public final class ReportSender {
         volatile Row row;
         volatile boolean listed;
         volatile long sealedAtMillis;
+        /** An outage has ended since the last attempt. */
+        volatile boolean repaired;
+
         private Optional<FollowerReport> sent = Optional.empty();
         private Optional<String> problem = Optional.empty();
         private List<NodeId> stores = List.of();
         private long dueMillis;
         private long retryMillis;
+        private long heartbeatMillis;
         private int heartbeats;
 
         Channel(Row row) {
             this.row = row;
         }
 
-        synchronized Optional<String> submit(FollowerReport report, OptionalLong nextInMillis) {
+        synchronized Optional<String> submit(FollowerReport report, OptionalLong nextInMillis, boolean live) {
             boolean news = nextInMillis.isPresent() || !sent.equals(Optional.of(report));
+            if (repaired) {
+                repaired = false;
+                if (problem.isPresent()) {
+                    dueMillis = Long.MIN_VALUE;
+                    retryMillis = 0;
+                }
+            }
             if (!news && context.steadyMillis() < dueMillis) {
                 return problem;
             }
+            boolean quiet = !news && !live && problem.isEmpty() && holdsNobodyUp(report);
+            heartbeatMillis = heartbeatPauses.after(quiet ? heartbeatMillis : 0);
             SealedReport sealed = seal(report, context.nowMillis() + nextInMillis.orElse(3 * heartbeatMillis));
             if (news || !sendHeartbeat(sealed)) {
                 sendToAll(sealed);
@@ -309,6 +337,13 @@ public final class ReportSender {
             return Isolation.ofFollow("report", row.target().zone().hash(), listed)
                     .withVanguards();
         }
+    }
+
+    /** Other servers wait for one that is busy or has refused a release, until that server falls silent. */
+    private static boolean holdsNobodyUp(FollowerReport report) {
+        return report.state() == FollowerReport.State.CURRENT
+                && report.details().claim() == 0
+                && report.details().refused() == 0;
     }
 
     private static String explain(List<ZoneReply> replies) {

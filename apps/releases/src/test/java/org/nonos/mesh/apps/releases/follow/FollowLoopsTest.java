@@ -103,7 +103,7 @@ class FollowLoopsTest {
         followUntilQuiet("seed");
         watchFor(4 * Intervals.HOUR);
 
-        assertThat(lookups).hasSizeBetween(9, 15);
+        assertThat(lookups).hasSizeBetween(4, 8);
         assertThat(fullLookups + waits).isZero();
     }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.apps.releases.label.MoveOptions;
 import org.nonos.mesh.apps.releases.label.Revision;
 import org.nonos.mesh.apps.releases.report.AcceptedNodes;
+import org.nonos.mesh.apps.releases.report.ReportSender.Manner;
 import org.nonos.mesh.apps.releases.report.ReportedLabel;
 import org.nonos.mesh.apps.releases.report.RolloutSummary;
 import org.nonos.mesh.apps.releases.report.RolloutSummary.Outcome;
@@ -91,7 +92,9 @@ class ReportsTest extends WithMesh {
     }
 
     private Optional<String> send(String name, State state, Bytes32 wanted) {
-        return reportsOf(reader).sender().submit(name, label, false, report(name, state, wanted), OptionalLong.empty());
+        return reportsOf(reader)
+                .sender()
+                .submit(name, label, Manner.USUAL, report(name, state, wanted), OptionalLong.empty());
     }
 
     private Optional<String> current(String name) {
@@ -129,7 +132,12 @@ class ReportsTest extends WithMesh {
                 new FollowerDetails(false, false, 0, FollowerDetails.brief(BAD), 0, List.of(), Optional.empty());
         reportsOf(reader)
                 .sender()
-                .submit("a", label, false, report("a", State.CURRENT, GOOD).with(details), OptionalLong.empty());
+                .submit(
+                        "a",
+                        label,
+                        Manner.USUAL,
+                        report("a", State.CURRENT, GOOD).with(details),
+                        OptionalLong.empty());
         AcceptedNodes accepted = reportsOf(owner).reader().accepted();
 
         accepted.change(label, List.of(mirror.id), List.of());
@@ -238,15 +246,36 @@ class ReportsTest extends WithMesh {
     }
 
     @Test
-    void heartbeatsGoToOneNodeOverCircuitsOfTheirOwn() {
+    void aQuietFollowReportsAboutHourlyAndIsSilentOnlyOnceItHasDied() {
         current("a");
+        reader.sent.clear();
+        for (int minute = 1; minute <= 24 * 60; minute++) {
+            mesh.time.passMillis(Intervals.MINUTE);
+            current("a");
+            if (minute % 100 == 0) {
+                assertThat(standings()).containsExactly(Standing.CURRENT);
+            }
+        }
+        assertThat(reader.sent)
+                .filteredOn(it -> it.kind() == ZoneRequest.PutReport.class)
+                .hasSizeBetween(24, 45);
+
+        mesh.time.passMillis(3 * Intervals.HOUR + 1);
+        assertThat(standings()).containsExactly(Standing.SILENT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CURRENT, true", "UPDATING, false"})
+    void aLiveOrBusyFollowSendsHeartbeatsEveryFewMinutesToOneNodeOverCircuitsOfTheirOwn(State state, boolean live) {
+        FollowerReport report = report("a", state, GOOD);
+        reportsOf(reader).sender().submit("a", label, new Manner(false, live), report, OptionalLong.empty());
         reader.sent.clear();
         for (int minute = 0; minute < 30; minute++) {
             mesh.time.passMillis(Intervals.MINUTE);
-            current("a");
+            reportsOf(reader).sender().submit("a", label, new Manner(false, live), report, OptionalLong.empty());
         }
 
-        assertThat(standings()).containsExactly(Standing.CURRENT);
+        assertThat(standings()).hasSize(1).doesNotContain(Standing.SILENT);
         assertThat(reader.sent)
                 .hasSizeBetween(6, 10)
                 .allMatch(it -> it.isolation().scope().startsWith("report/")
@@ -260,6 +289,21 @@ class ReportsTest extends WithMesh {
         assertThat(current("a").orElseThrow()).contains("No other node");
         owner.online = true;
         mesh.advance(2 * Intervals.SECOND);
+        assertThat(current("a")).isEmpty();
+    }
+
+    @Test
+    void aReportThatHasFailedForLongIsRepeatedAsSoonAsTheOutageEnds() {
+        owner.online = false;
+        mirror.online = false;
+        for (int attempt = 0; attempt < 10; attempt++) {
+            mesh.time.passMillis(5 * Intervals.MINUTE);
+            assertThat(current("a")).isPresent();
+        }
+        owner.online = true;
+        assertThat(current("a")).isPresent();
+
+        reader.context.repairs().announce();
         assertThat(current("a")).isEmpty();
     }
 
@@ -346,7 +390,12 @@ class ReportsTest extends WithMesh {
             VirtualNode node, String name, State state, FollowerDetails details, OptionalLong nextInMillis) {
         assertThat(reportsOf(node)
                         .sender()
-                        .submit(name, label, false, report(name, state, GOOD).with(details), nextInMillis))
+                        .submit(
+                                name,
+                                label,
+                                Manner.USUAL,
+                                report(name, state, GOOD).with(details),
+                                nextInMillis))
                 .isEmpty();
     }
 
