@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param readableBytes from the beginning, without a gap
  * @param pinned whether the operator has pinned the copy or a follow keeps it
  * @param proof what its publisher has attached; null for a capsule without a proof
- * @param owners who keeps the copy: {@code operator}, {@code cache}, {@code follow:NAME} or {@code label:NAME}
+ * @param owners who keeps the copy: {@code operator}, {@code cache}, {@code follow:NAME}, {@code label:NAME} or {@code file:NAME}
  * @param offered whether this node uploads the copy to others now
  * @param pinnedByOperator whether the pin is the operator's, so that unpinning removes it
  * @param visibility is {@code private} or {@code public}, as {@link Visibility} explains

@@ -8,6 +8,9 @@ public final class Owners {
     public static final String FOLLOW = "follow:";
     public static final String LABEL = "label:";
 
+    /** This kind of owner keeps what the last release file of a label has brought. */
+    public static final String FILE = "file:";
+
     private Owners() {}
 
     public static boolean isFollow(String owner) {

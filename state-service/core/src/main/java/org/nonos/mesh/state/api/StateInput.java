@@ -87,10 +87,16 @@ public sealed interface StateInput {
     }
 
     /** The records of a capsule whose content follows from outside the mesh; of unknown origin. */
-    record ExpectImport(byte[] manifest, List<byte[]> receipts, Ask<Reply<CapsuleInfo>> ask) implements StateInput {}
+    record ExpectImport(byte[] manifest, List<byte[]> receipts, ImportTerms terms, Ask<Reply<CapsuleInfo>> ask)
+            implements StateInput {}
 
     /** Its content is on the disk, and these shard hashes are the manifest's. */
-    record Import(Manifest manifest, List<List<Bytes32>> generations, Bytes32 contentHash, Ask<Reply<CapsuleInfo>> ask)
+    record Import(
+            Manifest manifest,
+            List<List<Bytes32>> generations,
+            Bytes32 contentHash,
+            ImportTerms terms,
+            Ask<Reply<CapsuleInfo>> ask)
             implements StateInput {}
 
     /** A request that waits while an unknown manifest is looked up. */
@@ -204,7 +210,7 @@ public sealed interface StateInput {
     /**
      * Replaces everything that a follow or a label keeps, and is answered with the owner's name. Two empty sets end the owner.
      *
-     * @param owner begins with {@link Owners#FOLLOW} or {@link Owners#LABEL}
+     * @param owner begins with {@link Owners#FOLLOW}, {@link Owners#LABEL} or {@link Owners#FILE}
      * @param needed are never evicted
      * @param spare are evicted after the cache when something else needs their room
      * @param listed whether the owner fetches publicly; its copies become unlisted when only hidden owners remain

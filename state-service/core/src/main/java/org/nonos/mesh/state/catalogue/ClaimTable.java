@@ -50,7 +50,7 @@ public final class ClaimTable {
     private long changes;
 
     public static boolean isOwnerName(String owner) {
-        return (Owners.isFollow(owner) || owner.startsWith(Owners.LABEL))
+        return (Owners.isFollow(owner) || owner.startsWith(Owners.LABEL) || owner.startsWith(Owners.FILE))
                 && !Owners.nameOf(owner).isEmpty()
                 && owner.getBytes(StandardCharsets.UTF_8).length <= MAX_OWNER_BYTES
                 && owner.chars().noneMatch(Character::isISOControl);

@@ -9,6 +9,7 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.ImportTerms;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
@@ -27,22 +28,27 @@ public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transf
 
     public void expect(StateInput.ExpectImport expected, Effects<StateEffect> out) {
         Reply<CapsuleInfo> reply = switch (Manifest.decode(expected.manifest())) {
-            case Decoded.Ok<Manifest>(Manifest manifest) -> learn(manifest, expected.receipts(), out);
+            case Decoded.Ok<Manifest>(Manifest manifest) -> learn(manifest, expected.receipts(), expected.terms(), out);
             case Decoded.Refused<Manifest>(String _, String detail) ->
                 Reply.refused(Reply.Why.INVALID_CAPSULE, "Its manifest is not usable: " + detail + ".");
         };
         out.add(new StateEffect.Answer<>(expected.ask(), reply));
     }
 
-    private Reply<CapsuleInfo> learn(Manifest manifest, List<byte[]> receipts, Effects<StateEffect> out) {
+    private Reply<CapsuleInfo> learn(
+            Manifest manifest, List<byte[]> receipts, ImportTerms terms, Effects<StateEffect> out) {
         Bytes32 id = manifest.capsuleId();
         if (catalogue.denied().contains(id)) {
             return DenyList.refusal();
         }
-        intake.manifest(manifest, out);
+        // Other nodes can query the public tables, so an unlisted copy leaves no record there.
+        boolean isPublic = terms.listed() && !manifest.isPrivate();
+        if (isPublic) {
+            intake.manifest(manifest, out);
+        }
         // What is too old for the public tables is kept privately until the content is held.
         intake.privately().manifest(manifest, out);
-        if (!manifest.isPrivate()) {
+        if (isPublic) {
             intake.proofs().publicly(manifest, receipts, out);
             receipts.forEach(receipt -> intake.receipt(receipt, true, out));
         }
@@ -51,15 +57,34 @@ public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transf
                 intake.privately().proof(manifest, receipt, out);
             }
         }
-        if (catalogue.holds(id) && catalogue.marks().baseOwner(id) != BaseOwner.OPERATOR) {
+        if (catalogue.holds(id)) {
             // No content follows for a copy that is here. The node must still offer it, as a node without a hidden copy
             // would.
-            out.add(new StateEffect.Persist(catalogue.keep(id, BaseOwner.OPERATOR, true)));
+            out.add(new StateEffect.Persist(keep(manifest, terms)));
             out.add(new StateEffect.KeepManifest(manifest));
         }
         return catalogue.isProven(manifest)
                 ? questions.capsule(id)
                 : Reply.refused(Reply.Why.INVALID_CAPSULE, "Its manifest requires proofs that did not come with it.");
+    }
+
+    /** A copy that is here keeps its key and its owner, and stays listed if it is. */
+    private List<Write> keep(Manifest manifest, ImportTerms terms) {
+        Bytes32 id = manifest.capsuleId();
+        boolean held = catalogue.holds(id);
+        BaseOwner before = held ? catalogue.marks().baseOwner(id) : BaseOwner.NOBODY;
+        List<Write> writes = new ArrayList<>(catalogue.keep(
+                id, terms.claimed() ? before : BaseOwner.OPERATOR, terms.listed() || catalogue.isListed(id)));
+        boolean mayBind = manifest.isPrivate()
+                && !catalogue.isOwn(manifest)
+                && (!held || catalogue.access().keys(id).isEmpty());
+        terms.key().filter(_ -> mayBind).ifPresent(key -> {
+            catalogue.access().bind(id, key, writes);
+            if (held) {
+                catalogue.hold(id, 0, writes);
+            }
+        });
+        return writes;
     }
 
     public void take(StateInput.Import imported, long nowMillis, Effects<StateEffect> out) {
@@ -79,9 +104,11 @@ public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transf
                 writes.add(
                         Tables.generation(id, generation, imported.generations().get(generation)));
             }
-            writes.addAll(catalogue.keep(id, BaseOwner.OPERATOR, true));
+            writes.addAll(keep(manifest, imported.terms()));
             catalogue.hold(id, 0, writes);
-            intake.manifest(manifest, out);
+            if (imported.terms().listed() && !manifest.isPrivate()) {
+                intake.manifest(manifest, out);
+            }
             intake.privately().manifest(manifest, out);
             out.add(new StateEffect.Persist(writes));
             out.add(new StateEffect.KeepManifest(manifest));

@@ -70,8 +70,8 @@ final class Ownership {
         if (!ClaimTable.isOwnerName(claim.owner())) {
             return Reply.refused(
                     Reply.Why.INVALID,
-                    "An owner's name must begin with follow: or label:, and have at most " + ClaimTable.MAX_OWNER_BYTES
-                            + " printable bytes.");
+                    "An owner's name must begin with follow:, label: or file:, and have at most "
+                            + ClaimTable.MAX_OWNER_BYTES + " printable bytes.");
         }
         if (claim.capsules().size() > ClaimTable.MAX_CAPSULES_PER_OWNER) {
             return Reply.refused(
@@ -149,6 +149,10 @@ final class Ownership {
 
     private static String objection(String owner) {
         String name = Owners.nameOf(owner);
+        if (owner.startsWith(Owners.FILE)) {
+            return "This copy came in a release file, and other nodes of this site may still need it. The label's next file"
+                    + " replaces it. Use --force (force=true over REST) to delete the copy now.";
+        }
         return Owners.isFollow(owner)
                 ? "The follow " + name + " needs this copy. End the follow with mesh capsule stop " + name + "."
                 : "The label " + name

@@ -20,6 +20,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.ImportTerms;
 import org.nonos.mesh.state.api.KnownProof;
 import org.nonos.mesh.state.api.KnownProof.Binding;
 import org.nonos.mesh.state.api.Reply;
@@ -158,7 +159,7 @@ class BindingChecksTest {
                         manifest,
                         List.of(capsule.proof().orElseThrow().receipt().encode())))
                 .isInstanceOf(Reply.Given.class);
-        reader.step(new StateInput.Import(manifest, List.of(), HASH, _ -> true));
+        reader.step(new StateInput.Import(manifest, List.of(), HASH, ImportTerms.OPERATOR, _ -> true));
         assertThat(reader.holds(manifest.capsuleId())).isEqualTo(matches);
     }
 
@@ -176,7 +177,7 @@ class BindingChecksTest {
     }
 
     private Reply<CapsuleInfo> expectImport(Manifest manifest, List<byte[]> receipts) {
-        return reader.ask(ask -> new StateInput.ExpectImport(manifest.encode(), receipts, ask));
+        return reader.ask(ask -> new StateInput.ExpectImport(manifest.encode(), receipts, ImportTerms.OPERATOR, ask));
     }
 
     private Bytes32 publish(AttachedProof proof) {

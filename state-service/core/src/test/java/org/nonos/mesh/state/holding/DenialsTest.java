@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
+import org.nonos.mesh.state.api.ImportTerms;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.Running;
 import org.nonos.mesh.state.api.StateInput;
@@ -84,8 +85,8 @@ class DenialsTest {
                         new StateInput.OpenLease(1, capsule, _ -> true),
                         new StateInput.Pin(capsule, true, _ -> true),
                         new StateInput.ReportRunning(new Running(capsule, capsule, 0), _ -> true),
-                        new StateInput.ExpectImport(manifest.encode(), List.of(), _ -> true),
-                        new StateInput.Import(manifest, List.of(), Bytes32.ZERO, _ -> true),
+                        new StateInput.ExpectImport(manifest.encode(), List.of(), ImportTerms.OPERATOR, _ -> true),
+                        new StateInput.Import(manifest, List.of(), Bytes32.ZERO, ImportTerms.OPERATOR, _ -> true),
                         publisher.publication(manifest, List.of()))
                 .forEach(reader::step);
         assertThat(reader.answers).hasSize(10).containsOnly(DenyList.refusal());

@@ -1,7 +1,6 @@
 package org.nonos.mesh.state.service.publish;
 
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -274,8 +273,13 @@ public final class Publisher implements AutoCloseable {
         Holder holder = Holder.sign(manifest.capsuleId(), cycle, cycle + timing.holderLeaseCycles(), signer);
         CapsuleInfo published = core.request(
                 ask -> new StateInput.Publish(manifest, generations, receipt, holder, proof, ask),
-                COMMIT_MILLIS + COMMIT_MILLIS_PER_GENERATION * generations.size());
+                commitMillis(generations.size()));
         return new Published(published, receipt);
+    }
+
+    /** Returns how long the core may take to store the records of a capsule with this many generations. */
+    public static long commitMillis(int generations) {
+        return COMMIT_MILLIS + COMMIT_MILLIS_PER_GENERATION * generations;
     }
 
     @Override

@@ -157,7 +157,7 @@ public final class CapsuleClient {
      * Durably replaces everything that the owner keeps, and ends the owner if both sets are empty. A copy that loses its last owner
      * is deleted. The capsules need not be held or known.
      *
-     * @param owner is {@code follow:NAME} or {@code label:NAME}; refusals show the name to the operator
+     * @param owner is {@code follow:NAME}, {@code label:NAME} or {@code file:NAME}; refusals show the name to the operator
      * @param needed are never evicted
      * @param spare are evicted after the cache when something else needs their room
      * @param listed whether the owner fetches publicly, so that its offers end with its claim even if a hidden follow keeps the copy
