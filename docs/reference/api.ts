@@ -163,6 +163,7 @@ declare namespace Api {
   interface Received { objects: AirObject[] }
   interface Recovery { warnings: string[] }
   interface ReleaseCost { updateBytes: number; firstDownloadBytes: number; unpatchedBytes: number }
+  interface ReleaseFile { label?: string | null; capsuleId: string; name: string; version: string; length: number; hasApprovals: boolean; listed: boolean; repeated: boolean; follows: string[] }
   interface ReleaseHistory { name: string; retain: number; revisions: Revision[]; approval?: Approval | null }
   interface Rerun { verdict: string; sentence: string; recordId: string }
   interface Revision { revision: number; atMillis: number; capsuleId: string; version: string; bytes: number; cause: string; source: string; current: boolean; held: boolean; cost?: ReleaseCost | null; outcome?: string | null; visibility?: string | null }

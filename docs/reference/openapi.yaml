@@ -1310,7 +1310,7 @@ paths:
     post:
       tags:
       - follow
-      summary: Reads the label now, and retries a version that has failed.
+      summary: Has each site, seed and folder of this name read its label now, and retry a version that has failed.
       operationId: checkFollow
       parameters:
       - name: name
@@ -3167,6 +3167,60 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/VerificationJson'
+        default:
+          $ref: '#/components/responses/Problem'
+  /api/v1/release-files:
+    post:
+      tags:
+      - release
+      summary: Stores a [release file](../spec/release-files.md), and has the follows of this node and of its neighbours read its label.
+      description: The body is streamed and may have any length.
+      operationId: receiveReleaseFile
+      parameters:
+      - name: listed
+        in: query
+        description: Whether the node offers the release to other nodes. By default it does, unless that would give a hidden follow away.
+        required: false
+        schema:
+          type: boolean
+      requestBody:
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        '200':
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ReleaseFileJson'
+        default:
+          $ref: '#/components/responses/Problem'
+  /api/v1/release-files/{what}:
+    get:
+      tags:
+      - release
+      summary: Returns a label's release, or a capsule of any size, as a [release file](../spec/release-files.md).
+      description: It needs the admin token.
+      operationId: writeReleaseFile
+      parameters:
+      - name: what
+        in: path
+        description: A label such as `stable.shop`, or the id of a public capsule.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: OK
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
         default:
           $ref: '#/components/responses/Problem'
   /api/v1/rings:
@@ -5886,7 +5940,7 @@ components:
           description: The proof that the publisher has attached, or null.
         owners:
           type: array
-          description: Who keeps the copy. Each owner is `operator`, `cache`, `follow:NAME` or `label:NAME`.
+          description: Who keeps the copy. Each owner is `operator`, `cache`, `follow:NAME`, `label:NAME` or `file:NAME`.
           items:
             type: string
         offered:
@@ -9734,6 +9788,51 @@ components:
       - firstDownloadBytes
       - unpatchedBytes
       - updateBytes
+    ReleaseFileJson:
+      type: object
+      description: What a release file has brought.
+      properties:
+        label:
+          type:
+          - string
+          - 'null'
+          description: The label without its zone's name, or null if the file carries a capsule by itself.
+        capsuleId:
+          type: string
+          description: The id of the release.
+        name:
+          type: string
+          description: The capsule's name.
+        version:
+          type: string
+          description: The capsule's version.
+        length:
+          type: integer
+          format: int64
+          description: The capsule's length in bytes.
+        hasApprovals:
+          type: boolean
+          description: Whether approvals came with the release. Each follow checks them itself.
+        listed:
+          type: boolean
+          description: Whether the node offers the release to other nodes.
+        repeated:
+          type: boolean
+          description: Whether the label's last file had brought the same release.
+        follows:
+          type: array
+          description: The names of this node's follows of the label, which now read it.
+          items:
+            type: string
+      required:
+      - capsuleId
+      - follows
+      - hasApprovals
+      - length
+      - listed
+      - name
+      - repeated
+      - version
     ReleaseHistoryJson:
       type: object
       description: The moves of a label.

@@ -58,10 +58,11 @@ const openButton = ({ name, action, running, hasLink, address }) => action === '
 /** @param {{follow: Api.Follow, follows: Api.Follow[], onChange: () => void}} props */
 function actions({ follow, follows, onChange }) {
   const { name, state, declared, jobId, waitsFor } = follow;
-  return !jobId && html`
+  const check = html`<${Action} label=${state === 'failed' ? 'Retry' : 'Check'} about=${name} work=${() => send('POST', `follows/${name}/check`)} />`;
+  return jobId ? check : html`
     ${openButton(follow)}
     ${waitsFor && html`<${Action} label="Confirm" about=${name} work=${() => send('POST', `follows/${name}/confirm`)} />`}
-    <${Action} label=${state === 'failed' ? 'Retry' : 'Check'} about=${name} work=${() => send('POST', `follows/${name}/check`)} />
+    ${check}
     ${!declared && html`
       <${Action} label="Change…" about=${name} work=${onChange} />
       <${ConfirmedAction} label="Stop" about="following ${name}" work=${() => send('DELETE', `follows/${name}`)} consequence=${stopConsequence(follow, follows)} />`}`;

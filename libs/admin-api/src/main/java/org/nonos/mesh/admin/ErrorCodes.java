@@ -414,6 +414,15 @@ public final class ErrorCodes {
     /** 409: the label has a change that began after this publish, which {@code allowOlder} replaces, or it does not name the expected capsule. */
     public static final String RELEASE_SUPERSEDED = "release-superseded";
 
+    /** 409: the release file is cut off, altered, dated in the future, or from another mesh. */
+    public static final String BAD_RELEASE_FILE = "bad-release-file";
+
+    /** 409: the release file has expired, or the node knows a later version of its label. */
+    public static final String OLD_RELEASE_FILE = "old-release-file";
+
+    /** 409: the node has neither the link nor the realm key that opens the release file. */
+    public static final String LOCKED_RELEASE_FILE = "locked-release-file";
+
     /** 409: the release has failed on a server or was undone, and the request does not name it. */
     public static final String RELEASE_FAILED = "release-failed";
 

@@ -13,6 +13,7 @@ public final class Targets {
                     PatchTargets.all(),
                     ZoneTargets.all(),
                     ApprovalTargets.all(),
+                    ReleaseFileTargets.all(),
                     MirrorTargets.all(),
                     SiteArchiveTarget.all(),
                     BrowserTargets.all(),

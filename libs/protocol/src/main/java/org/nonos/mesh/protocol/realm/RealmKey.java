@@ -42,6 +42,11 @@ public final class RealmKey {
         return mac("realm-link", sender.toArray(), receiver.toArray(), session.toArray());
     }
 
+    /** Returns the secret that opens the release files of this key's mesh. */
+    public byte[] fileSecret() {
+        return mac("realm-file");
+    }
+
     Bytes32 holderTag(NodeId holder) {
         return Bytes32.of(mac("realm-holder", holder.toArray()));
     }

@@ -7,9 +7,8 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.onionservice.BlindedKey;
-import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.rollout.report.FollowerDetails;
 import org.nonos.mesh.zone.HybridKey;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.WorkingKey;
@@ -32,7 +31,6 @@ public record ZoneSignals(ZoneAddress address, Bytes32 workingKey) {
     private static final String SOURCE = "source";
     private static final String UNPATCHED = "unpatched/";
     private static final String REPORT = "report/";
-    private static final long FILTER_VALUES = 65_536;
 
     /** Returns the reader for the signals of the key that has signed this head. */
     public static ZoneSignals of(ZoneAddress address, ZoneHead head) {
@@ -41,11 +39,20 @@ public record ZoneSignals(ZoneAddress address, Bytes32 workingKey) {
 
     /** Signals that this version of the zone has changed a label. */
     public static Holder moved(WorkingKey key, ZoneVersion version, long untilCycle) {
-        byte[] message = ByteBuffer.allocate(Bytes32.LENGTH)
+        return seal(key, MOVED, messageOf(version), untilCycle);
+    }
+
+    static Bytes32 messageOf(ZoneVersion version) {
+        return Bytes32.of(ByteBuffer.allocate(Bytes32.LENGTH)
                 .putLong(version.epoch())
                 .putLong(version.revision())
-                .array();
-        return seal(key, MOVED, Bytes32.of(message), untilCycle);
+                .array());
+    }
+
+    static Optional<ZoneVersion> versionOf(Bytes32 message) {
+        return Optional.of(ByteBuffer.wrap(message.toArray()).asLongBuffer())
+                .filter(numbers -> ZoneVersion.isValid(numbers.get(0), numbers.get(1)))
+                .map(numbers -> new ZoneVersion(numbers.get(0), numbers.get(1)));
     }
 
     /** Signals that the label will name this capsule once another node has a copy. */
@@ -85,10 +92,7 @@ public record ZoneSignals(ZoneAddress address, Bytes32 workingKey) {
 
     /** Returns the version of {@link #moved}, or nothing for any other record. */
     public Optional<ZoneVersion> versionIn(Holder record) {
-        return open(MOVED, record)
-                .map(message -> ByteBuffer.wrap(message.toArray()).asLongBuffer())
-                .filter(numbers -> ZoneVersion.isValid(numbers.get(0), numbers.get(1)))
-                .map(numbers -> new ZoneVersion(numbers.get(0), numbers.get(1)));
+        return open(MOVED, record).flatMap(ZoneSignals::versionOf);
     }
 
     /** Returns the capsule of this label's {@link #candidate}, or nothing for any other record. */
@@ -101,27 +105,27 @@ public record ZoneSignals(ZoneAddress address, Bytes32 workingKey) {
      * signal. Its capsule id is random, and {@link FollowerDetails#brief} of it is what the followers repeat.
      */
     public static Holder reportRequest(ZoneAddress address, Label label, Bytes32 random, long untilCycle) {
-        Topic topic = new Topic(address, REPORT + label.text(), untilCycle);
+        SignalTopic topic = new SignalTopic(address.toArray(), REPORT + label.text(), untilCycle);
         Signer signer = new IdentityKey(topic.factor(random));
         return Holder.sign(random, topic.sinceCycle(signer.nodeId()), untilCycle, signer);
     }
 
     /** Returns whether the record is a {@link #reportRequest} for this label. */
     public boolean requestsReport(Holder record, Label label) {
-        Topic topic = new Topic(address, REPORT + label.text(), record.untilCycle());
+        SignalTopic topic = new SignalTopic(address.toArray(), REPORT + label.text(), record.untilCycle());
         return !record.isWithdrawal()
                 && record.sinceCycle() == topic.sinceCycle(record.holder())
                 && new IdentityKey(topic.factor(record.capsuleId())).nodeId().equals(record.holder());
     }
 
     private static Holder seal(WorkingKey key, String topicName, Bytes32 message, long untilCycle) {
-        Topic topic = new Topic(key.address(), topicName, untilCycle);
+        SignalTopic topic = new SignalTopic(key.address().toArray(), topicName, untilCycle);
         Signer signer = key.blinded(topic.factor(message));
         return Holder.sign(topic.mask(signer.nodeId(), message), topic.sinceCycle(signer.nodeId()), untilCycle, signer);
     }
 
     private Optional<Bytes32> open(String topicName, Holder record) {
-        Topic topic = new Topic(address, topicName, record.untilCycle());
+        SignalTopic topic = new SignalTopic(address.toArray(), topicName, record.untilCycle());
         if (record.isWithdrawal() || record.sinceCycle() != topic.sinceCycle(record.holder())) {
             return Optional.empty();
         }
@@ -135,40 +139,5 @@ public record ZoneSignals(ZoneAddress address, Bytes32 workingKey) {
     @Override
     public String toString() {
         return "ZoneSignals[]";
-    }
-
-    private record Topic(ZoneAddress address, String name, long untilCycle) {
-
-        /** The factor depends on the message, so two different messages never share a key or a mask. */
-        byte[] factor(Bytes32 message) {
-            return hash("signal-factor", message).toArray();
-        }
-
-        Bytes32 mask(NodeId holder, Bytes32 value) {
-            byte[] masked = hash("signal-mask", holder.key()).toArray();
-            for (int i = 0; i < masked.length; i++) {
-                masked[i] ^= (byte) value.at(i);
-            }
-            return Bytes32.of(masked);
-        }
-
-        /** This field lets a reader discard the records of others with one hash. */
-        long sinceCycle(NodeId holder) {
-            return untilCycle
-                    - 1
-                    - Long.remainderUnsigned(
-                            hash("signal-filter", holder.key()).start(), Math.min(FILTER_VALUES, untilCycle));
-        }
-
-        private Bytes32 hash(String domain, Bytes32 value) {
-            return Hashes.domain(
-                    domain,
-                    new ByteWriter()
-                            .bytes(address.toArray())
-                            .text(name)
-                            .u63(untilCycle)
-                            .bytes32(value)
-                            .toArray());
-        }
     }
 }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.releases.signal.SignalInbox;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
@@ -302,12 +303,7 @@ public final class FollowTable {
     public void check(LabelName name) {
         FollowLoops<NodeFollow> loops = require(name);
         requireAwake();
-        try {
-            loops.follow().watch(false);
-        } finally {
-            loops.follow().driver().report(new RolloutInput.Retry());
-            loops.wake();
-        }
+        AllFollows.check(loops);
     }
 
     /** Lets a follow that was restored from a backup take new versions again. */
@@ -316,6 +312,10 @@ public final class FollowTable {
         loops.follow().confirm();
         loops.follow().driver().report(new RolloutInput.Retry());
         loops.wake();
+    }
+
+    Stream<FollowLoops<NodeFollow>> loops() {
+        return follows.values().stream();
     }
 
     FollowParts parts() {

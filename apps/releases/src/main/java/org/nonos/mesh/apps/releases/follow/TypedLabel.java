@@ -47,7 +47,7 @@ public final class TypedLabel implements LabelSource {
         FoundZone found = lookup.find(name.zone());
         signals = Optional.of(ZoneSignals.of(name.zone().address(), found.head()));
         return new Lookup(
-                ZoneLabels.sightingOf(found, name.labels().getFirst(), false),
+                ZoneLabels.sightingOf(found, name.labels().getFirst(), ZoneLabels.isBrought(roles, found, spec)),
                 () -> ZoneLabels.heeding(
                         roles,
                         found,

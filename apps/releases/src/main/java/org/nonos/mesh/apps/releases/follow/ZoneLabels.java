@@ -8,6 +8,7 @@ import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.node.NodeRoles;
 import org.nonos.mesh.apps.sharing.zone.reader.FoundZone;
 import org.nonos.mesh.apps.sharing.zone.remote.Isolation;
+import org.nonos.mesh.apps.sharing.zone.store.CarriedHeads;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.rollout.Sighting;
 import org.nonos.mesh.rollout.signal.ZoneSignals;
@@ -85,9 +86,18 @@ public record ZoneLabels(NodeRoles roles, ReportService reports) implements Labe
                 .filter(it -> it.head().equals(found.head()))
                 .isPresent();
         return new Lookup(
-                sightingOf(found, spec.name().label(), own),
+                sightingOf(found, spec.name().label(), own || isBrought(roles, found, spec)),
                 () -> heeding(roles, found, roles.reads().awaitNews(found, found.isolation())),
                 roles.resolver().heldBack(found));
+    }
+
+    /** Returns whether a file confirms this head. That confirmation must outlast the follow's delay. */
+    static boolean isBrought(NodeRoles roles, FoundZone found, FollowSpec spec) {
+        return roles.resolver()
+                .carried()
+                .wasReceivedWithin(
+                        found.head(),
+                        CarriedHeads.CONFIRMED_MILLIS + spec.delay().maxMillis());
     }
 
     static FoundZone find(NodeRoles roles, ZoneLink link, boolean listed, boolean recheck) {
@@ -106,7 +116,7 @@ public record ZoneLabels(NodeRoles roles, ReportService reports) implements Labe
         return newer;
     }
 
-    /** @param own whether this node has signed the head, which then needs no confirmation */
+    /** @param own whether this node has signed the head or got it in a file, so that it then needs no confirmation */
     static Sighting sightingOf(FoundZone found, Label label, boolean own) {
         return new Sighting(
                 found.head().zone().hash(),

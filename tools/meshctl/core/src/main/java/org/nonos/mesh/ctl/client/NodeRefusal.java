@@ -53,7 +53,14 @@ public final class NodeRefusal extends CtlFailure {
             case LINK_UNREACHABLE, LINK_OUTDATED, PROOF_UNAVAILABLE -> ExitCode.TRY_LATER;
             case PROOF_REQUIRED -> ExitCode.UNPROVEN;
             case DENIED, BAD_PROOF -> ExitCode.FAILED;
-            case UNKNOWN_NAME, UNKNOWN_PARAMETER, NO_SUCH_READ, STALE_BASE, NAME_TAKEN, LAYER_BUSY, OTHER ->
+            case UNKNOWN_NAME,
+                    UNKNOWN_PARAMETER,
+                    NO_SUCH_READ,
+                    STALE_BASE,
+                    NAME_TAKEN,
+                    LAYER_BUSY,
+                    TOO_LONG_FOR_FRAMES,
+                    OTHER ->
                 switch (status) {
                     case 401, 403 -> ExitCode.DENIED;
                     case 404 -> ExitCode.NOT_FOUND;

@@ -21,6 +21,7 @@ public enum RefusalCode {
     BAD_PROOF(ErrorCodes.BAD_PROOF),
     PROOF_REQUIRED(ErrorCodes.PROOF_REQUIRED),
     PROOF_UNAVAILABLE(ErrorCodes.PROOF_UNAVAILABLE),
+    TOO_LONG_FOR_FRAMES(ErrorCodes.TOO_LONG_FOR_FRAMES),
     OTHER("");
 
     private final String text;

@@ -10,20 +10,25 @@ import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.radio.BroadcastJson;
 import org.nonos.mesh.admin.radio.RadioApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.NodeRefusal;
+import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.QrSheet;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.RealmText;
+import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.nonos.mesh.protocol.air.FrameFile;
 import org.nonos.mesh.protocol.text.Durations;
 import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.text.TypedText;
+import org.nonos.mesh.rollout.file.FileHeader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,7 +39,7 @@ import picocli.CommandLine.Parameters;
         name = "broadcast",
         mixinStandardHelpOptions = true,
         description =
-                "Sends a capsule, node records or an invitation by radio, or writes it for a satellite, a memory card or paper.")
+                "Writes a label's release to a file, for a site without a network. It also sends a capsule, node records or an invitation by radio, or writes it for a satellite, a memory card or paper.")
 public final class BroadcastCommand implements Callable<Integer> {
 
     private static final Pattern SPAN =
@@ -46,7 +51,7 @@ public final class BroadcastCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "WHAT",
             description =
-                    "What to send: a capsule's id, the word \"records\" for node records, or the word \"invitation\".")
+                    "What to send: a label such as stable.shop, a capsule's id, the word \"records\" for node records, or the word \"invitation\".")
     String what = "";
 
     @Option(
@@ -66,8 +71,9 @@ public final class BroadcastCommand implements Callable<Integer> {
     @Option(
             names = "--to",
             paramLabel = "FILE",
-            description = "Write the frames to this file. If its name ends in .html, they are written as printable"
-                    + " QR codes.")
+            description =
+                    "Write to this file. A label, or a capsule above 8 MiB, becomes a release file, and anything else becomes frames."
+                            + " If the name ends in .html, the frames are written as printable QR codes.")
     @Nullable
     Path file;
 
@@ -100,14 +106,22 @@ public final class BroadcastCommand implements Callable<Integer> {
                     ExitCode.USAGE, "--for can only be used with --on, and --frame-bytes and --extra only with --to");
         }
         String name = TypedText.word(what);
+        boolean isLabel = name.contains(".");
+        if (isLabel && (file == null || wantsFrames(file))) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "a label goes only into a release file, so give --to FILE without --frame-bytes, --extra or a name that ends in .html");
+        }
         if (stop) {
             return node.change("ended", RadioApi.endBroadcast(name));
         }
         long seconds = seconds(time == null ? "1h" : time);
         try (NodeClient client = node.connect()) {
-            if (file != null) {
-                write(client, name, file);
-            } else if (port != null) {
+            if (file != null && (isLabel || !writeFrames(client, name, file))) {
+                writeRelease(client, name, file);
+                return ExitCode.OK;
+            }
+            if (port != null) {
                 node.show(
                         System.out, client.exchange(RadioApi.broadcast(name, port, seconds)), BroadcastCommand::print);
             }
@@ -145,12 +159,38 @@ public final class BroadcastCommand implements Callable<Integer> {
         }
     }
 
-    private void write(NodeClient client, String name, Path to) throws IOException {
-        boolean sheet = to.toString().toLowerCase(Locale.ROOT).matches(".*\\.html?");
+    private static boolean isSheet(Path to) {
+        return to.toString().toLowerCase(Locale.ROOT).matches(".*\\.html?");
+    }
+
+    private boolean wantsFrames(Path to) {
+        return frameBytes != null || extraPercent != null || isSheet(to);
+    }
+
+    private void writeRelease(NodeClient client, String name, Path to) {
+        FileHeader header = ReleaseFiles.write(client, name, to);
+        node.show(
+                System.out,
+                client.json()
+                        .put("file", to.toString())
+                        .put("bytes", header.fileBytes())
+                        .put("readers", JsonEnums.text(header.audience())),
+                () -> System.out.println("wrote " + to + " (" + Sizes.bytes(header.fileBytes())
+                        + "), which mesh receive reads; " + ReleaseFiles.readersOf(header)));
+    }
+
+    /** Returns false if the capsule is too large for frames, and no option insists on them. */
+    private boolean writeFrames(NodeClient client, String name, Path to) throws IOException {
+        boolean sheet = isSheet(to);
         int bytes = frameBytes != null ? frameBytes : sheet ? QrSheet.FRAME_BYTES : AirFrame.MAX_BYTES;
         byte[] frames;
         try (InputStream in = client.send(RadioApi.frames(name, bytes, extraPercent)).stream()) {
             frames = in.readNBytes(FrameFile.MAX_BYTES);
+        } catch (NodeRefusal e) {
+            if (wantsFrames(to) || !NodeRefusal.hasCode(e, RefusalCode.TOO_LONG_FOR_FRAMES)) {
+                throw e;
+            }
+            return false;
         }
         try {
             Files.write(
@@ -167,5 +207,6 @@ public final class BroadcastCommand implements Callable<Integer> {
                                 ? ": print it from a browser; mesh receive reads scans of it"
                                 : ": " + Plurals.count(count, "frame") + " of " + bytes
                                         + " bytes; mesh receive reads it")));
+        return true;
     }
 }

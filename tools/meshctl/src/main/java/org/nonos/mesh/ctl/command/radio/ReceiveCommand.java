@@ -1,10 +1,11 @@
 package org.nonos.mesh.ctl.command.radio;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,10 +16,12 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.radio.AirObjectJson;
 import org.nonos.mesh.admin.radio.AirObjectJson.State;
 import org.nonos.mesh.admin.radio.RadioApi;
+import org.nonos.mesh.admin.rollout.ReleaseFileJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
@@ -35,6 +38,7 @@ import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Decoded;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,7 +48,8 @@ import tools.jackson.databind.node.ObjectNode;
         mixinStandardHelpOptions = true,
         description = {
             "Reads what mesh broadcast --to wrote, or listens to a satellite receiver until an object is complete.",
-            "The node keeps incomplete data, so you can supply the missing frames later."
+            "After a label's release file, the follows of this node and of its neighbours install the release.",
+            "The node keeps incomplete frames, so you can supply the missing frames later."
         })
 public final class ReceiveCommand implements Callable<Integer> {
 
@@ -56,9 +61,20 @@ public final class ReceiveCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "FROM",
-            description = "Files of frames, PNG or JPEG pictures of QR codes, or files with the text of those"
-                    + " codes. Use - for standard input, or an address such as udp:239.0.0.2:4433 for a receiver.")
+            description =
+                    "Release files, files of frames, PNG or JPEG pictures of QR codes, or files with the text of those"
+                            + " codes. Use - for standard input, or an address such as udp:239.0.0.2:4433 for a receiver.")
     List<String> sources = List.of();
+
+    @Option(
+            names = "--listed",
+            negatable = true,
+            description = "Offer the content of a release file to other nodes, which then know that this node has it"
+                    + " (default: yes, unless that would give a hidden follow of this node away).")
+    @Nullable
+    Boolean listed;
+
+    private final List<Answer<ReleaseFileJson>> releases = new ArrayList<>();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -70,16 +86,18 @@ public final class ReceiveCommand implements Callable<Integer> {
                     objects.merge(object.value().id(), object, (before, now) -> is(before, State.TAKEN) ? before : now);
                 }
             }
-            if (sources.stream().anyMatch(it -> !isReceiver(it))) {
+            if (sources.stream().filter(it -> !isReceiver(it)).count() > releases.size()) {
                 RealmText.warnOutside(client, "a file proves no realm key, so its content may come from anybody");
             }
             ObjectNode answer = client.json();
             answer.putArray("objects")
                     .addAll(objects.values().stream().map(Answer::json).toList());
-            node.show(
-                    System.out,
-                    answer,
-                    () -> objects.values().forEach(object -> System.out.println(RadioCommand.outcome(object.value()))));
+            answer.putArray("releases")
+                    .addAll(releases.stream().map(Answer::json).toList());
+            node.show(System.out, answer, () -> {
+                releases.forEach(release -> ReleaseFiles.print(release.value()));
+                objects.values().forEach(object -> System.out.println(RadioCommand.outcome(object.value())));
+            });
             if (objects.values().stream().anyMatch(object -> is(object, State.RECEIVING))) {
                 throw new CtlFailure(
                         ExitCode.FAILED,
@@ -103,7 +121,14 @@ public final class ReceiveCommand implements Callable<Integer> {
     private List<Answer<AirObjectJson>> read(
             NodeClient client, String source, Collection<Answer<AirObjectJson>> before) {
         byte[] bytes;
-        try (InputStream in = source.equals("-") ? System.in : Files.newInputStream(Path.of(source))) {
+        boolean isPipe = source.equals("-");
+        try (BufferedInputStream in =
+                new BufferedInputStream(isPipe ? System.in : Files.newInputStream(Path.of(source)))) {
+            if (ReleaseFiles.begins(in)) {
+                long length = isPipe || !Files.isRegularFile(Path.of(source)) ? -1 : Files.size(Path.of(source));
+                releases.add(ReleaseFiles.receive(client, in, length, listed));
+                return List.of();
+            }
             bytes = in.readNBytes(FrameFile.MAX_BYTES + 1);
         } catch (IOException e) {
             throw FileTrouble.reading(Path.of(source), e);

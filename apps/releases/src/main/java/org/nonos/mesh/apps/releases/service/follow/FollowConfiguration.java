@@ -6,6 +6,7 @@ import java.util.Set;
 import org.nonos.mesh.apps.hosting.service.runtime.CapsuleClient;
 import org.nonos.mesh.apps.hosting.service.runtime.FollowedSites;
 import org.nonos.mesh.apps.hosting.service.runtime.RunningTree;
+import org.nonos.mesh.apps.releases.follow.AllFollows;
 import org.nonos.mesh.apps.releases.follow.FolderTable;
 import org.nonos.mesh.apps.releases.follow.FollowTable;
 import org.nonos.mesh.apps.releases.follow.ReportBoard;
@@ -92,6 +93,11 @@ public class FollowConfiguration {
                 follows,
                 subject -> subject.shared() ? new TypedShare(roles, subject) : new TypedLabel(reports, subject),
                 (subject, listed) -> ReportBoard.of(reports, subject, listed));
+    }
+
+    @Bean
+    AllFollows gatewayAllFollows(FollowTable follows, FolderTable folders) {
+        return new AllFollows(follows, folders);
     }
 
     @Bean

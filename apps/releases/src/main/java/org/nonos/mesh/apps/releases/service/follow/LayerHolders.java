@@ -36,16 +36,20 @@ record LayerHolders(CapsuleClient capsules, LayerCalls layers) implements Holder
 
     @Override
     public boolean gossip(Holder record) {
+        return succeeds(() -> !expectsFullPaths()) && publish(layers, record);
+    }
+
+    /** Gossips a record from this node, and returns false for any failure. */
+    static boolean publish(LayerCalls layers, Holder record) {
         GossipItem item = GossipItem.newBuilder()
                 .setKind(ItemKind.HOLDER)
                 .setPayload(ByteString.copyFrom(record.encode()))
                 .build();
-        return succeeds(() -> !expectsFullPaths()
-                && GossipGrpc.newBlockingStub(layers.channel(Layer.GOSSIP))
-                        .withDeadlineAfter(LayerCalls.QUICK)
-                        .publish(item)
-                        .getRefused()
-                        .isEmpty());
+        return succeeds(() -> GossipGrpc.newBlockingStub(layers.channel(Layer.GOSSIP))
+                .withDeadlineAfter(LayerCalls.QUICK)
+                .publish(item)
+                .getRefused()
+                .isEmpty());
     }
 
     private boolean expectsFullPaths() {

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
@@ -41,6 +42,7 @@ public final class MirrorResponder {
     private final EarlyChunks early;
     private final HeadWaiters reportWaiters;
     private final ChunkVerifier verifier = new ChunkVerifier();
+    private volatile Function<Bytes32, Optional<ZoneHead>> carried = _ -> Optional.empty();
 
     public MirrorResponder(
             ZoneContext context,
@@ -58,6 +60,11 @@ public final class MirrorResponder {
         this.early = new EarlyChunks(context, store);
         this.reportWaiters = new HeadWaiters(context, MAX_REPORT_WAITERS, REPORT_WAIT_MILLIS);
         directory.reportTo(store::follow);
+    }
+
+    /** Sets where the heads come from that the operator has brought in files, and lets other nodes have. */
+    public void showCarried(Function<Bytes32, Optional<ZoneHead>> heads) {
+        carried = heads;
     }
 
     public ZoneReply answer(ZoneRequest request) {
@@ -122,6 +129,7 @@ public final class MirrorResponder {
         return Stream.of(
                         listed.map(HeadDirectory.Listing::head),
                         mirrored.flatMap(MirroredZone::head),
+                        carried.apply(zone),
                         store.newerHead(zone))
                 .flatMap(Optional::stream)
                 .max(Comparator.naturalOrder())

@@ -12,7 +12,7 @@ import org.nonos.mesh.zone.ZoneHead;
 /**
  * The version of a zone that a reader uses.
  *
- * @param confirmed whether another node showed this head, and those of the zones whose labels led to it
+ * @param confirmed whether another node showed this head or the operator has just brought it in a file, and those of the zones whose labels led to it
  * @param holders best first
  * @param direct the mirror that is read without relays
  * @param isolation of the lookup; if it has vanguards, so has the read

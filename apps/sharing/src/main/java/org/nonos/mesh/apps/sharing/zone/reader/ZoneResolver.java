@@ -1,12 +1,16 @@
 package org.nonos.mesh.apps.sharing.zone.reader;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.remote.Destination;
@@ -14,11 +18,13 @@ import org.nonos.mesh.apps.sharing.zone.remote.HeadAnswers;
 import org.nonos.mesh.apps.sharing.zone.remote.HeadClient;
 import org.nonos.mesh.apps.sharing.zone.remote.Isolation;
 import org.nonos.mesh.apps.sharing.zone.remote.ZoneNetwork;
+import org.nonos.mesh.apps.sharing.zone.store.CarriedHeads;
 import org.nonos.mesh.apps.sharing.zone.store.ChunkCache;
 import org.nonos.mesh.apps.sharing.zone.store.DenyList;
 import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
 import org.nonos.mesh.apps.sharing.zone.store.RowTable;
 import org.nonos.mesh.apps.sharing.zone.store.ZoneCache;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -40,15 +46,25 @@ public final class ZoneResolver {
     /** The role for {@link Isolation} of all reading. */
     static final String ROLE = "read";
 
+    /** All follows of a zone should have read a head from a file within this time. */
+    private static final long CARRIED_NEWS_MILLIS = Intervals.MINUTE;
+
+    private static final int MAX_CARRIED_NEWS = 256;
+
     private final ZoneContext context;
     private final ZoneNetwork network;
     private final RowTable<ZoneHead> highest;
+    private final CarriedHeads carried;
     private final DenyList denied;
     private final ChunkCache cache;
     private final Function<Petname, Optional<ZoneLink>> names;
     private volatile Function<Petname, Optional<ZoneLink>> followedNames = _ -> Optional.empty();
 
     private volatile BiConsumer<ZoneAddress, ZoneHead> onHead = (_, _) -> {};
+    private volatile Function<ZoneAddress, List<NodeId>> carriers = _ -> List.of();
+
+    /** Holds the steady time at which a file has last brought news of each zone, to this node or to one that it has asked. */
+    private final Map<Bytes32, Long> carriedNews = Collections.synchronizedMap(new BoundedMap<>(MAX_CARRIED_NEWS));
 
     public ZoneResolver(
             ZoneContext context,
@@ -60,6 +76,7 @@ public final class ZoneResolver {
         this.context = context;
         this.network = network;
         this.highest = tables.openConcealed("highest", RowFormat.HEAD);
+        this.carried = new CarriedHeads(tables, context.wallClock());
         this.denied = denied;
         this.cache = cache;
         this.names = name -> names.apply(name).or(() -> followedNames.apply(name));
@@ -73,6 +90,21 @@ public final class ZoneResolver {
     /** Sets what is told of the head of each lookup, before the caller gets it. A {@link ZoneFailure} of the listener fails the lookup. */
     public void tellHeadsTo(BiConsumer<ZoneAddress, ZoneHead> listener) {
         onHead = listener;
+    }
+
+    /** Returns the heads that the operator has brought in files. */
+    public CarriedHeads carried() {
+        return carried;
+    }
+
+    /** Sets who names the other nodes that have received a file of a zone. Lookups ask those too. */
+    public void askCarriers(Function<ZoneAddress, List<NodeId>> named) {
+        carriers = named;
+    }
+
+    /** Notes that a file has brought news of the zone. Its directories are probably out of reach, so the next lookups wait only briefly. */
+    public void noteCarried(Bytes32 zone) {
+        carriedNews.put(zone, context.steadyMillis());
     }
 
     /** Passes on a head that this node has found by other means than a lookup. */
@@ -129,15 +161,24 @@ public final class ZoneResolver {
         Bytes32 zone = link.address().id().hash();
         denied.requireAllowed(zone);
         List<NodeId> contacts = link.contacts().stream().map(Contact::node).toList();
+        List<NodeId> askedCarriers = carriers.apply(link.address());
+        Optional<ZoneHead> before = stored(zone);
         List<NodeId> mirrors = Stream.of(
                         link.mirrors(),
                         contacts,
+                        askedCarriers,
                         expected.map(ZoneHead::mirrors).orElse(List.of()),
-                        stored(zone).map(ZoneHead::mirrors).orElse(List.of()))
+                        before.map(ZoneHead::mirrors).orElse(List.of()))
                 .flatMap(List::stream)
                 .toList();
         HeadAnswers answers = new HeadClient(context, network, isolation)
-                .find(link.address().id(), link.min(), mirrors, contacts, expected);
+                .find(
+                        link.address().id(),
+                        link.min(),
+                        mirrors,
+                        contacts,
+                        expected,
+                        sofar -> hasCarriedNews(zone, before, askedCarriers, sofar));
         HeadSelector selector = select(link, answers);
         if (answers.byNode().isEmpty()
                 && selector.highest().isEmpty()
@@ -168,7 +209,20 @@ public final class ZoneResolver {
                 .ifPresent(service -> holders.add(
                         answers.holding(head).isEmpty() ? 0 : holders.size(), new Destination.Owner(service)));
         List<NodeId> witnesses = answers.witnesses(head);
-        return new FoundZone(head, content, !witnesses.isEmpty(), holders, Optional.empty(), isolation, witnesses);
+        boolean confirmed = !witnesses.isEmpty() || carried.wasReceivedWithin(head, CarriedHeads.CONFIRMED_MILLIS);
+        return new FoundZone(head, content, confirmed, holders, Optional.empty(), isolation, witnesses);
+    }
+
+    /** Only a new version counts, because a false carrier could otherwise cut every lookup short with an old head. */
+    private boolean hasCarriedNews(Bytes32 zone, Optional<ZoneHead> before, List<NodeId> asked, HeadAnswers answers) {
+        Predicate<HeadAnswers.NodeAnswer> isNews = it -> context.accepts(it.head())
+                && before.map(old -> it.head().version().compareTo(old.version()) > 0)
+                        .orElse(true);
+        if (asked.stream().anyMatch(node -> answers.answered(node, isNews))) {
+            noteCarried(zone);
+        }
+        Long notedAtMillis = carriedNews.get(zone);
+        return notedAtMillis != null && context.steadyMillis() - notedAtMillis < CARRIED_NEWS_MILLIS;
     }
 
     /** Returns why routing has let this lookup ask no other node. */
@@ -185,7 +239,8 @@ public final class ZoneResolver {
         Bytes32 zone = link.address().id().hash();
         Optional<ZoneHead> before = stored(zone);
         HeadSelector selector = new HeadSelector(link, context.realm(), before);
-        answers.heads().forEach(head -> selector.offer(head, context.nowMillis()));
+        Stream.concat(answers.heads(), carried.find(zone).map(CarriedHeads.Carried::head).stream())
+                .forEach(head -> selector.offer(head, context.nowMillis()));
         selector.highest().filter(head -> !before.equals(Optional.of(head))).ifPresent(head -> {
             if (before.isEmpty()) {
                 makeRoom();
@@ -216,8 +271,9 @@ public final class ZoneResolver {
         }
     }
 
-    /** Deletes what was read of a zone; its head stays. */
+    /** Deletes what was read of a zone; its highest head stays. */
     public void purge(Bytes32 zone) {
+        carried.remove(zone);
         highest.get(zone).ifPresent(head -> new ZoneCache(cache, zone).remove(head.packs()));
     }
 }

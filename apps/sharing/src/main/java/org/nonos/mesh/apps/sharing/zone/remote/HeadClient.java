@@ -53,12 +53,13 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
                 mirrors,
                 List.of(),
                 it -> context.accepts(it.head()),
+                _ -> false,
                 true);
     }
 
     /** @param contacts those of the mirrors that the link leads to; they are asked over circuits like all others */
     public HeadAnswers find(ZoneId zone, ZoneVersion min, Collection<NodeId> mirrors, List<NodeId> contacts) {
-        return find(zone, min, mirrors, contacts, Optional.empty());
+        return find(zone, min, mirrors, contacts, Optional.empty(), _ -> false);
     }
 
     /** Asks one node for its head. */
@@ -70,13 +71,17 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
                 .map(HeadAnswers.NodeAnswer::head);
     }
 
-    /** @param expected is a head that the nodes confirm by its hash instead of sending it */
+    /**
+     * @param expected is a head that the nodes confirm by its hash instead of sending it
+     * @param hasCarried says whether a head from a file is at hand, after which silent nodes are awaited only briefly
+     */
     public HeadAnswers find(
             ZoneId zone,
             ZoneVersion min,
             Collection<NodeId> mirrors,
             List<NodeId> contacts,
-            Optional<ZoneHead> expected) {
+            Optional<ZoneHead> expected,
+            Predicate<HeadAnswers> hasCarried) {
         return lookUp(
                 zone,
                 expected,
@@ -84,6 +89,7 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
                 mirrors,
                 contacts,
                 it -> it.head().version().compareTo(min) >= 0 && context.accepts(it.head()),
+                hasCarried,
                 false);
     }
 
@@ -94,7 +100,7 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
 
     /** Like {@link #survey}, with only these directories. */
     public HeadAnswers sample(ZoneHead known, List<NodeId> directories, Collection<NodeId> mirrors) {
-        return lookUp(known.zone(), Optional.of(known), directories, mirrors, List.of(), _ -> false, false);
+        return lookUp(known.zone(), Optional.of(known), directories, mirrors, List.of(), _ -> false, _ -> false, false);
     }
 
     private HeadAnswers lookUp(
@@ -104,6 +110,7 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
             Collection<NodeId> knownMirrors,
             List<NodeId> contacts,
             Predicate<HeadAnswers.NodeAnswer> counts,
+            Predicate<HeadAnswers> hasCarried,
             boolean needsQuorum) {
         HeadAnswers answers = new HeadAnswers(context, directories, new HashSet<>(), new LinkedHashMap<>());
         Set<NodeId> mirrors = new LinkedHashSet<>(knownMirrors);
@@ -118,6 +125,9 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
                 || needsMore(request, mirrors, counted, 1)
                 || needsWitness(request, answers, mirrors)
                 || (needsQuorum && !answers.hasQuorum(mirrors) && request.awaitsAny(directories))) {
+            if (hasCarried.test(answers)) {
+                request.endIn(AFTER_CONTACT_MILLIS);
+            }
             Optional<ParallelRequest.Outcome> next = request.next(TIMEOUT_MILLIS);
             if (next.isEmpty()) {
                 break;

@@ -80,7 +80,7 @@ final class FollowMapper {
                         "This node does not follow " + name + "; mesh capsule ps lists its follows."));
     }
 
-    /** Returns the name of a site or seed. Only a folder's own command can act on the folder, so that REST never runs its hook. */
+    /** Returns the name of a site or seed. Only a folder's own command can change or end its follow. */
     static LabelName ownName(FollowList follows, String typed) {
         FollowJson follow = find(follows, typed);
         if (follow.jobId() != null) {

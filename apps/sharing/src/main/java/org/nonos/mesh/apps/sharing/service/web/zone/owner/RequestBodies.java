@@ -12,7 +12,7 @@ import org.springframework.core.io.buffer.DataBufferUtils;
 import reactor.core.publisher.Flux;
 
 /** A request's body for a thread that blocks. Spring's own stream copies one byte at a time. */
-final class RequestBodies {
+public final class RequestBodies {
     /** The server reads 8 KiB at a time, and waking the thread for each would cost more than encrypting it. */
     private static final int BATCH_BUFFERS = 16;
 
@@ -21,7 +21,7 @@ final class RequestBodies {
     private RequestBodies() {}
 
     /** Reading fails with an {@code IOException} if the client goes away. */
-    static InputStream open(Flux<DataBuffer> body) {
+    public static InputStream open(Flux<DataBuffer> body) {
         Stream<byte[]> parts = body.map(RequestBodies::take)
                 .buffer(BATCH_BUFFERS)
                 .toStream(BATCHES_AHEAD)
