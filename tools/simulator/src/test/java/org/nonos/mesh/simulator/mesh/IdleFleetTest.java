@@ -2,6 +2,7 @@ package org.nonos.mesh.simulator.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +36,7 @@ class IdleFleetTest {
         all.byKind()
                 .forEach((kind, sent) -> byKind.put(
                         kind, 2.0 * (sent.bytes() + PACKET_BYTES * sent.frames()) / NODES * 1_440 / minutes / 1e6));
-        byKind.forEach((kind, megabytes) -> System.out.printf("%-14s %6.2f MB a day%n", kind, megabytes));
+        byKind.forEach((kind, megabytes) -> System.out.printf(Locale.ROOT, "%-14s %6.2f MB a day%n", kind, megabytes));
         return byKind.values().stream().mapToDouble(Double::doubleValue).sum();
     }
 }

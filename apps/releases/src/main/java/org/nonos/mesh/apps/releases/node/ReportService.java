@@ -16,6 +16,8 @@ import org.nonos.mesh.apps.releases.report.ReportedLabel;
 import org.nonos.mesh.apps.releases.report.RolloutSummary;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
+import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
+import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
 import org.nonos.mesh.apps.sharing.zone.node.NodeRoles;
 import org.nonos.mesh.apps.sharing.zone.node.ZoneStorage;
 import org.nonos.mesh.apps.sharing.zone.owner.OwnedZone;
@@ -64,6 +66,21 @@ public record ReportService(NodeRoles roles, ReportSender sender, ReportReader r
         if (problem.isPresent()) {
             throw new ZoneFailure(ZoneFailure.Reason.UNREACHABLE, problem.get());
         }
+    }
+
+    /**
+     * Returns whether this node is one of the label's stores, and holds only reports of servers that are current. A server sends each change
+     * to all stores, so its failure would show here. The call asks no other node, and gives up on more than one page of reports.
+     */
+    boolean storesOnlyGoodNews(ReportedLabel target) {
+        return roles.reportStore().get(new ZoneRequest.GetReports(target.key().topic(), 0))
+                        instanceof ZoneReply.Reports page
+                && !page.reports().isEmpty()
+                && page.reports().size() < ZoneReply.Reports.PAGE_SIZE
+                && page.reports().stream()
+                        .filter(it -> !it.header().hasLeft())
+                        .flatMap(it -> target.key().open(it).stream())
+                        .allMatch(it -> it.report().state() == FollowerReport.State.CURRENT);
     }
 
     public void signOff(String follow) {

@@ -24,6 +24,7 @@ public final class RolloutOutcomes {
     private static final long DISCOVERY_MILLIS = 15 * Intervals.MINUTE;
     private static final long MIN_PAUSE_MILLIS = 5 * Intervals.SECOND;
     private static final long MAX_PAUSE_MILLIS = 5 * Intervals.MINUTE;
+    private static final long MAX_SKIPPED_MILLIS = 6 * Intervals.HOUR;
     private static final int METERED_SLOWDOWN = 12;
 
     private final ZoneContext context;
@@ -31,7 +32,9 @@ public final class RolloutOutcomes {
     private final ReleaseService releases;
     private final int slowdown;
 
-    /** Only the thread of {@link #tick} uses this map. */
+    /** Only the thread of {@link #tick} uses this map. It has the last turn of each label, even if that was skipped. */
+    private final Map<LabelName, Long> turnAtMillis = new HashMap<>();
+
     private final Map<LabelName, Long> readAtMillis = new HashMap<>();
 
     public RolloutOutcomes(ZoneContext context, ReportService reports, ReleaseService releases, boolean metered) {
@@ -44,18 +47,35 @@ public final class RolloutOutcomes {
     /** Reads the reports of the labels that are due. One thread calls this method every few seconds. */
     public void tick() {
         List<LabelName> names = releases.names();
-        readAtMillis.keySet().retainAll(Set.copyOf(names));
+        turnAtMillis.keySet().retainAll(Set.copyOf(names));
+        readAtMillis.keySet().retainAll(turnAtMillis.keySet());
         for (LabelName name : names) {
-            if (releases.current(name).filter(it -> isDue(name, it)).isPresent()) {
-                refresh(name);
-                readAtMillis.put(name, context.steadyMillis());
-            }
+            releases.current(name).filter(it -> isDue(name, it)).ifPresent(revision -> {
+                if (!maySkip(name, revision)) {
+                    refresh(name);
+                    readAtMillis.put(name, context.steadyMillis());
+                }
+                turnAtMillis.put(name, context.steadyMillis());
+            });
+        }
+    }
+
+    /** A reading takes a circuit to each store. In a small mesh the same few members relay all of them, and this node is a store itself. */
+    private boolean maySkip(LabelName name, Revision revision) {
+        Long lastMillis = readAtMillis.get(name);
+        try {
+            return revision.outcome() == Revision.Outcome.COMPLETE
+                    && lastMillis != null
+                    && context.steadyMillis() - lastMillis < MAX_SKIPPED_MILLIS
+                    && reports.storesOnlyGoodNews(reports.labelOf(name.text()));
+        } catch (ZoneFailure _) {
+            return false;
         }
     }
 
     private boolean isDue(LabelName name, Revision revision) {
         long ageMillis = context.nowMillis() - revision.atMillis();
-        Long lastMillis = readAtMillis.get(name);
+        Long lastMillis = turnAtMillis.get(name);
         return ageMillis >= slowdown * MIN_PAUSE_MILLIS
                 && (revision.outcome() != Revision.Outcome.UNKNOWN || ageMillis < DISCOVERY_MILLIS)
                 && (lastMillis == null

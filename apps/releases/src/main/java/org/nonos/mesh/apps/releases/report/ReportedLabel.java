@@ -7,7 +7,7 @@ import org.nonos.mesh.zone.ZoneLink;
 
 /** A label on which followers report, with the link that opens its zone. */
 public record ReportedLabel(ZoneLink link, Label label) {
-    ReportKey key() {
+    public ReportKey key() {
         return new ReportKey(link.address(), label);
     }
 

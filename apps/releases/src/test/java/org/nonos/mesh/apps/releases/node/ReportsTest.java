@@ -117,6 +117,37 @@ class ReportsTest extends WithMesh {
     }
 
     @Test
+    void anOwnerThatIsAStoreStopsReadingACompleteRolloutAndStillNoticesAFailure() {
+        LabelName name = new LabelName(new Label("stable"), new Petname("shop"));
+        MemoryCapsules store = new MemoryCapsules();
+        OwnerService zones = new OwnerService(
+                owner.roles, new LabelledCapsules(owner.context, owner.network, owner.roles.owned(), store));
+        ReleaseService releases = new ReleaseService(owner.context, owner.roles, zones, owner.storage.keys(), store);
+        RolloutOutcomes outcomes = new RolloutOutcomes(owner.context, reportsOf(owner), releases, false);
+        for (Bytes32 capsule : List.of(BAD, GOOD)) {
+            releases.setLabel(
+                    "shop", name.label(), store.add(capsule, capsule.hex(), 1).hex(), MoveOptions.DEFAULT);
+        }
+        reportsOf(owner).reader().accepted().change(label, List.of(reader.id), List.of());
+        current("a");
+        mesh.time.passMillis(Intervals.MINUTE);
+        outcomes.tick();
+        assertThat(releases.recorded(name).outcomeOf(GOOD)).isEqualTo(Revision.Outcome.COMPLETE);
+
+        owner.sent.clear();
+        for (int turn = 0; turn < 24; turn++) {
+            mesh.time.passMillis(5 * Intervals.MINUTE);
+            outcomes.tick();
+        }
+        assertThat(owner.sent).noneMatch(it -> it.kind() == ZoneRequest.GetReports.class);
+
+        send("a", State.FAILED, GOOD);
+        mesh.time.passMillis(5 * Intervals.MINUTE);
+        outcomes.tick();
+        assertThat(releases.recorded(name).outcomeOf(GOOD)).isEqualTo(Revision.Outcome.UNHEALTHY);
+    }
+
+    @Test
     void aRefusalThatNobodyReadInTimeStopsAnUndoUnlessAStrangerReportedIt() {
         LabelName name = new LabelName(new Label("stable"), new Petname("shop"));
         MemoryCapsules store = new MemoryCapsules();
