@@ -26,11 +26,18 @@ final class RelayDialler {
     static final long FIRST_REST_MILLIS = 30_000;
     private static final Backoff RESTS = new Backoff(FIRST_REST_MILLIS, 600_000);
     private static final int MOST_RESTING = 4_096;
+    private static final long CHECK_MILLIS = 600_000;
+
+    /** For this long after a node's first link, its link-states may still be incomplete. */
+    private static final long START_MILLIS = 10_000;
 
     private final Nodes nodes;
     private final BuildPace pace;
     private final Map<NodeId, Long> beganAtMillis = new LinkedHashMap<>();
     private final Map<NodeId, Rest> resting = new BoundedMap<>(MOST_RESTING);
+
+    private final Map<NodeId, Long> checkAtMillis = new BoundedMap<>(MOST_RESTING);
+    private long firstLinkAtMillis = Long.MAX_VALUE;
 
     private record Rest(long sinceMillis, long lengthMillis) {}
 
@@ -81,7 +88,25 @@ final class RelayDialler {
         out.add(new RoutingEffect.Refused(reason));
     }
 
+    /**
+     * A relay beyond a partition would stay on paths for as long as its entry lasts, unless this node happened to dial it. What a circuit
+     * has shown must not cause that dial, because the dial would reveal the circuit's origin.
+     */
+    private void checkUnconfirmed(long steadyMillis, Effects<RoutingEffect> out) {
+        for (NodeId relay : nodes.unconfirmedRelays()) {
+            if (steadyMillis >= checkAtMillis.getOrDefault(relay, Long.MIN_VALUE) && !pace.isSlowItself(steadyMillis)) {
+                checkAtMillis.put(relay, steadyMillis + CHECK_MILLIS);
+                out.add(new RoutingEffect.ExpectBriefLink(relay));
+                wanted(relay, steadyMillis, out);
+            }
+        }
+    }
+
     void tick(long steadyMillis, Effects<RoutingEffect> out) {
+        if (firstLinkAtMillis <= steadyMillis - START_MILLIS && !nodes.own().isGuest()) {
+            checkUnconfirmed(steadyMillis, out);
+        }
+        firstLinkAtMillis = nodes.linked().isEmpty() ? Long.MAX_VALUE : Math.min(firstLinkAtMillis, steadyMillis);
         // A dial that is given up too early still makes its link, and the origin's next path makes another.
         long graceMillis = pace.stretchByOwnDelay(DIAL_MILLIS, steadyMillis) - DIAL_MILLIS;
         while (dueAtMillis() <= steadyMillis - graceMillis) {

@@ -68,6 +68,7 @@ public final class Nodes {
     private int absentNetworks;
     private boolean fewRelays;
     private boolean fewHubs;
+    private List<NodeId> unconfirmedRelays = List.of();
     private @Nullable NodeId endedOutage;
 
     public Nodes(NodeId self, int limit) {
@@ -138,6 +139,15 @@ public final class Nodes {
     /** Whether the roll is too short, without the entries that have not held up, for paths to do without edges. */
     public boolean hasFewRelays() {
         return fewRelays;
+    }
+
+    /** Returns the relays of a short roll that count as present although no links lead to them. */
+    public List<NodeId> unconfirmedRelays() {
+        return unconfirmedRelays;
+    }
+
+    void unconfirmedRelays(List<NodeId> relays) {
+        unconfirmedRelays = relays;
     }
 
     void presence(Set<NodeId> nowAbsent, boolean lacksRelays, boolean lacksHubs) {

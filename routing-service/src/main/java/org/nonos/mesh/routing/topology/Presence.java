@@ -2,8 +2,10 @@ package org.nonos.mesh.routing.topology;
 
 import java.util.ArrayDeque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
@@ -33,6 +35,7 @@ public final class Presence {
 
     /** Tells {@link Nodes} the result. */
     public void update(Clocks clocks) {
+        nodes.unconfirmedRelays(List.of());
         long relays = Stream.concat(
                         nodes.linked().stream(), nodes.all().stream().filter(node -> !node.linked()))
                 .filter(node -> node.isListedRelay() && hasSoundEntry(node))
@@ -65,7 +68,12 @@ public final class Presence {
         if (nodes.linked().stream().noneMatch(peer -> topology.hasFresh(peer.id(), nowMillis))) {
             return Set.of();
         }
-        Set<NodeId> reached = reached(nowMillis);
+        Set<NodeId> byLinks = reached(Relay::linked, nowMillis);
+        nodes.unconfirmedRelays(nodes.all().stream()
+                .filter(node -> node.isListedRelay() && hasSoundEntry(node) && !byLinks.contains(node.id()))
+                .map(Relay::id)
+                .toList());
+        Set<NodeId> reached = reached(node -> node.linked() || hasSoundEntry(node), nowMillis);
         boolean isSmallMesh = nodes.hops() + 1 < smallMeshNodes;
         Set<NodeId> absent = new HashSet<>();
         for (Relay node : nodes.all()) {
@@ -80,12 +88,10 @@ public final class Presence {
     }
 
     /** One end's word is enough for an edge here: the other's list may be on its way, or it signs none. */
-    private Set<NodeId> reached(long nowMillis) {
+    private Set<NodeId> reached(Predicate<Relay> first, long nowMillis) {
         Set<NodeId> reached = new HashSet<>(Set.of(nodes.own().id()));
-        Queue<NodeId> open = nodes.all().stream()
-                .filter(node -> node.linked() || hasSoundEntry(node))
-                .map(Relay::id)
-                .collect(Collectors.toCollection(ArrayDeque::new));
+        Queue<NodeId> open =
+                nodes.all().stream().filter(first).map(Relay::id).collect(Collectors.toCollection(ArrayDeque::new));
         while (!open.isEmpty()) {
             NodeId next = open.remove();
             if (reached.add(next)) {
