@@ -57,6 +57,11 @@ record MeshSettings(
                 new SharedVerdicts());
     }
 
+    MeshSettings with(ProofCycles other) {
+        return new MeshSettings(
+                other, paddingMillis, fault, cryptography, radiusRule, maxRecords, fees, paths, rings, verdicts);
+    }
+
     MeshSettings with(FeeSettings other) {
         return new MeshSettings(
                 cycles, paddingMillis, fault, cryptography, radiusRule, maxRecords, other, paths, rings, verdicts);

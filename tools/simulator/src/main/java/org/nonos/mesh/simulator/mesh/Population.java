@@ -30,6 +30,10 @@ final class Population {
         this.random = random;
     }
 
+    MeshSettings settings() {
+        return plan.settings();
+    }
+
     /** All that ever came, by number. */
     List<SimulatedNode> all() {
         return Collections.unmodifiableList(nodes);
