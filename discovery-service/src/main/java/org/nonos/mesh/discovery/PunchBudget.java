@@ -20,6 +20,7 @@ final class PunchBudget {
     private static final long MINUTE_MILLIS = 60_000;
     private static final int MOST_A_MINUTE = 6;
     private static final int FREE_TRIES = 3;
+    private static final int QUICK_TRIES_OF_FORMER_PEER = 3;
     private static final long PUNCH_MILLIS = 8_000;
 
     /** A Linux router remembers a failed attempt for two minutes, and may meanwhile refuse every new one between the same ports. */
@@ -54,12 +55,16 @@ final class PunchBudget {
         boolean former = formerPeer.test(other);
         lastMinute.add(new Spent(mediator, other, former, nowMillis));
         int count = byNode.getOrDefault(other, new Tries(0, 0)).count() + 1;
-        long restMillis = switch (count) {
-            case 1 -> PUNCH_MILLIS;
-            case 2 -> ROUTER_MEMORY_MILLIS;
-            default -> RESTS.pauseMillis(former ? 0 : count - FREE_TRIES);
-        };
-        byNode.put(other, new Tries(count, nowMillis + restMillis));
+        byNode.put(other, new Tries(count, nowMillis + restMillis(count, former)));
+    }
+
+    /** The quick tries are few, because each failure makes the routers remember it anew. */
+    private static long restMillis(int count, boolean former) {
+        int quickTries = former ? QUICK_TRIES_OF_FORMER_PEER : 1;
+        if (count <= quickTries) {
+            return PUNCH_MILLIS;
+        }
+        return count == quickTries + 1 ? ROUTER_MEMORY_MILLIS : RESTS.pauseMillis(former ? 0 : count - FREE_TRIES);
     }
 
     boolean isUnderWay(NodeId other, long nowMillis) {

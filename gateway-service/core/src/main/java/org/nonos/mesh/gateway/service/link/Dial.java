@@ -56,8 +56,9 @@ final class Dial implements LinkDialer.Attempt {
     void begin(List<InetSocketAddress> addresses, List<Detour> ways) {
         loop.execute(() -> {
             detours.addAll(ways);
-            addresses.forEach(
-                    address -> untried.add(new Target(address, Endpoint.isPublic(Endpoints.format(address)))));
+            boolean fromListener = dialer.dialsFromListener(peer);
+            addresses.forEach(address ->
+                    untried.add(new Target(address, fromListener && Endpoint.isPublic(Endpoints.format(address)))));
             next();
         });
     }

@@ -28,6 +28,10 @@ final class LinkDialer {
     private final Map<NodeId, Attempt> attempts = new ConcurrentHashMap<>();
     private final Map<NodeId, LinkEnd> failures;
     private final Map<NodeId, List<HostLookup>> lookups;
+
+    /** Holds the peers whose last link came from a punch. */
+    private final Set<NodeId> punched;
+
     private final AtomicLong sequence;
     private volatile Set<NodeId> members = Set.of();
     private final List<Detour.Source> detours = new CopyOnWriteArrayList<>();
@@ -46,6 +50,8 @@ final class LinkDialer {
                 Collections.synchronizedMap(new BoundedMap<>(node.limits().maxRemembered()));
         this.lookups =
                 Collections.synchronizedMap(new BoundedMap<>(node.limits().maxRemembered()));
+        this.punched = Collections.synchronizedSet(
+                Collections.newSetFromMap(new BoundedMap<>(node.limits().maxRemembered())));
         this.sequence = new AtomicLong(Math.max(0, node.wallMillis()));
     }
 
@@ -257,7 +263,21 @@ final class LinkDialer {
     void reached(NodeId peer) {
         failures.remove(peer);
         lookups.remove(peer);
-        Optional.ofNullable(attempts.remove(peer)).ifPresent(Attempt::cancel);
+        Optional<Attempt> attempt = Optional.ofNullable(attempts.remove(peer));
+        attempt.ifPresent(Attempt::cancel);
+        if (attempt.orElse(null) instanceof Punch) {
+            punched.add(peer);
+        } else if (attempt.isPresent()) {
+            punched.remove(peer);
+        }
+    }
+
+    /**
+     * Returns whether a plain dial may leave from the listening port. Between two routers it could meet the peer's own dial as a second
+     * client of TLS, and that failed connection would block the pair of ports that the next punch needs.
+     */
+    boolean dialsFromListener(NodeId peer) {
+        return !punched.contains(peer);
     }
 
     /** What was begun in the network before leads nowhere. */
