@@ -155,7 +155,7 @@ abstract class WithFakeReleases {
                 new FollowTable(
                         context, labels, host, storage.keys(), new FollowTable.Settings(List.of(), false, false)),
                 _ -> labels,
-                _ -> (_, report, _) -> {
+                (_, _) -> (_, report, _) -> {
                     reports.add(report);
                     return Optional.empty();
                 });
