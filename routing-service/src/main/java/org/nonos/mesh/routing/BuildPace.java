@@ -24,6 +24,12 @@ final class BuildPace {
     /** Four concurrent builds are enough for the legs of one fetch. */
     private static final int MAX_BUILDING_WHEN_SLOW = 4;
 
+    /** A slow line counts for this long after the gateway's last report, as it does there. */
+    private static final long SLOW_LINE_MILLIS = 10_000;
+
+    /** With the default timeout, a detour begins after one second. */
+    private static final int DETOURS_PER_TIMEOUT = 3;
+
     private record Sample(long millis, long atMillis) {}
 
     private final RoutingLimits limits;
@@ -31,6 +37,7 @@ final class BuildPace {
     private long quartileMillis;
     private Sample ownDelay = new Sample(0, Long.MIN_VALUE);
     private long timedOutAtMillis = Long.MIN_VALUE;
+    private long lineSlowAtMillis = Long.MIN_VALUE;
     private int building = MIN_BUILDING;
 
     BuildPace(RoutingLimits limits) {
@@ -59,6 +66,15 @@ final class BuildPace {
         return ownDelay.atMillis() >= askedAtMillis;
     }
 
+    /** Records that answers may be waiting behind other bytes on a slow line. */
+    void lineWasSlow(long nowMillis) {
+        lineSlowAtMillis = nowMillis;
+    }
+
+    boolean isLineSlow(long nowMillis) {
+        return lineSlowAtMillis > nowMillis - SLOW_LINE_MILLIS;
+    }
+
     void built() {
         building = Math.min(MAX_BUILDING_WHEN_SLOW, building + 1);
     }
@@ -69,11 +85,34 @@ final class BuildPace {
         building = Math.max(ownDelay ? 1 : MIN_BUILDING, building / 2);
     }
 
+    /** Returns the time within which a hop answers that is neither frozen nor behind a queue. */
+    long quickMillis() {
+        return limits.hopMillis() / DETOURS_PER_TIMEOUT;
+    }
+
+    long maxHopMillis() {
+        return limits.hopMillis() * MAX_STRETCH;
+    }
+
     long hopMillis(long nowMillis) {
+        if (isLineSlow(nowMillis)) {
+            return maxHopMillis();
+        }
         long measured = Math.max(
                 answers.isEmpty() || !isRecent(answers.getLast(), nowMillis) ? 0 : quartileMillis,
                 isRecent(ownDelay, nowMillis) ? ownDelay.millis() : 0);
         return Math.clamp(MARGIN * measured, limits.hopMillis(), limits.hopMillis() * MAX_STRETCH);
+    }
+
+    /**
+     * Returns how long a relay may be silent before another path is tried beside it, which never happens on a slow line or a busy machine.
+     *
+     * @param roundTripMillis of the link to the first hop
+     */
+    long detourMillis(long roundTripMillis, long nowMillis) {
+        return isLineSlow(nowMillis) || isSlowItself(nowMillis) || isOverloaded(nowMillis)
+                ? Long.MAX_VALUE
+                : Math.max(quickMillis(), MARGIN * Math.max(quartileMillis, roundTripMillis));
     }
 
     /** Lengthens a time in the proportion in which the timeout of a hop has grown. */

@@ -23,6 +23,15 @@ final class CircuitBuild {
     /** Whether it is to wait for one more hop; see {@link CircuitStems}. */
     boolean isStem;
 
+    /** Whether it goes on from a stem, and no hop has answered since. Any of its hops may then be the silent one. */
+    boolean isUntested;
+
+    /** Whether its silence has already led to a search for another path. */
+    boolean isStalled;
+
+    /** Whether that silence has been put down to its next relay. */
+    boolean isOvertaken;
+
     int hopsDone;
     private int hopsProven;
     /** Holds the digest of the onion key under which each hop has answered. */
@@ -48,6 +57,7 @@ final class CircuitBuild {
     /** Goes on from this stem. */
     CircuitBuild extendedTo(Path whole, CircuitFare paying, CircuitRequest asker, long steadyMillis) {
         CircuitBuild longer = new CircuitBuild(handle, whole, paying, Optional.of(asker), steadyMillis);
+        longer.isUntested = true;
         longer.hopsDone = hopsDone;
         longer.hopsProven = hopsProven;
         longer.onionKeys.addAll(onionKeys);
@@ -73,9 +83,14 @@ final class CircuitBuild {
 
     void answered(Bytes32 onionKey, boolean proven) {
         onionKeys.add(onionKey);
+        isUntested = false;
         hopsDone++;
         hopsProven += proven ? 1 : 0;
         asked = null;
+    }
+
+    boolean awaitsDestination() {
+        return hopsDone == path.hops().size() - 1;
     }
 
     boolean isComplete() {

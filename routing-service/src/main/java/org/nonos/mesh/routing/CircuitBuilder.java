@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.onion.handshake.CertifiedKeys;
@@ -37,6 +38,7 @@ final class CircuitBuilder {
     private final AnchorChoice anchors;
     private final int keyBytes;
     private final BuildPace pace;
+    private final SlowDestinations slow;
     private final Map<Long, CircuitBuild> byHandle = new TreeMap<>();
     private final BuildHistory history = new BuildHistory();
     private long nextHandle;
@@ -51,6 +53,7 @@ final class CircuitBuilder {
             AnchorChoice anchors,
             int keyBytes,
             BuildPace pace,
+            SlowDestinations slow,
             long firstHandle) {
         this.nodes = nodes;
         this.pins = pins;
@@ -60,6 +63,7 @@ final class CircuitBuilder {
         this.anchors = anchors;
         this.keyBytes = keyBytes;
         this.pace = pace;
+        this.slow = slow;
         this.nextHandle = firstHandle;
     }
 
@@ -167,6 +171,9 @@ final class CircuitBuilder {
         return switch (asked.handshake().finish(reply, keyBytes)) {
             case Decoded.Ok<CircuitHandshake.Finished>(CircuitHandshake.Finished finished) -> {
                 pace.hopAnswered(clocks.steadyMillis() - circuit.askedAtMillis, clocks.steadyMillis());
+                if (clocks.steadyMillis() - circuit.askedAtMillis < pace.quickMillis()) {
+                    slow.wasQuick(circuit.nextHop());
+                }
                 evidence.answered(circuit.nextHop());
                 out.add(new RoutingEffect.InstallHop(handle, finished.keyMaterial()));
                 circuit.answered(
@@ -227,9 +234,42 @@ final class CircuitBuilder {
         }
         long hopMillis = pace.hopMillis(clocks.steadyMillis());
         return byHandle.values().stream()
-                .filter(circuit -> clocks.steadyMillis() - circuit.askedAtMillis >= hopMillis)
+                .filter(circuit ->
+                        clocks.steadyMillis() - circuit.askedAtMillis >= timeoutMillis(circuit, hopMillis, clocks))
                 .findFirst()
                 .flatMap(circuit -> failed(circuit, BuildFailure.of(CircuitEnd.TIMEOUT), true, clocks, out));
+    }
+
+    private long timeoutMillis(CircuitBuild circuit, long hopMillis, Clocks clocks) {
+        return circuit.awaitsDestination() && slow.contains(circuit.path.destination(), clocks)
+                ? pace.maxHopMillis()
+                : hopMillis;
+    }
+
+    /**
+     * Returns each build once whose relay has been silent for unusually long. Such a build goes on, and nobody is blamed. A silent
+     * destination does not count, because no other path avoids it.
+     */
+    List<CircuitBuild> takeStalled(long steadyMillis) {
+        List<CircuitBuild> stalled = circuits()
+                .filter(circuit -> !circuit.isStalled && (circuit.isUntested || !circuit.awaitsDestination()))
+                .filter(circuit -> steadyMillis - circuit.askedAtMillis
+                        >= pace.detourMillis(roundTripMillis(circuit), steadyMillis))
+                .toList();
+        stalled.forEach(circuit -> circuit.isStalled = true);
+        return stalled;
+    }
+
+    /** Notes that another path is being tried because this build's next relay is silent. */
+    void overtaken(CircuitBuild stalled, Clocks clocks) {
+        stalled.isOvertaken = true;
+        evidence.overtaken(stalled.path, stalled.purpose(), stalled.nextHop(), clocks);
+    }
+
+    private long roundTripMillis(CircuitBuild circuit) {
+        return nodes.find(circuit.hop(0))
+                .map(first -> first.rttMicros() / 1_000L)
+                .orElse(0L);
     }
 
     /** @param tell whether the gateway must be told */
@@ -257,6 +297,12 @@ final class CircuitBuilder {
         boolean ownDelay = timedOut && pace.wasDelayedSince(circuit.askedAtMillis);
         if (timedOut) {
             pace.timedOut(ownDelay, clocks.steadyMillis());
+            if (circuit.awaitsDestination()
+                    && !circuit.isUntested
+                    && !ownDelay
+                    && !pace.isOverloaded(clocks.steadyMillis())) {
+                slow.wasSilent(failedAt, clocks.steadyMillis());
+            }
         }
         // One dead relay must not count twice against the guard.
         boolean counted = timedOut && circuit.request.filter(it -> it.repeated).isPresent();
@@ -271,12 +317,29 @@ final class CircuitBuilder {
             boolean answers = failedAt.equals(nodes.own().id())
                     || (hop > 0 && circuit.hopsDone > 0 && failedAt.equals(circuit.hop(0)));
             boolean outOfService = failure.code().equals(CircuitEnd.EXTEND_FAILED_SHUTTING_DOWN.code());
-            evidence.failed(circuit.path, circuit.purpose(), failedAt, ownDoing || answers, outOfService, clocks, out);
+            evidence.failed(
+                    circuit.path,
+                    circuit.purpose(),
+                    failedAt,
+                    ownDoing || answers,
+                    outOfService,
+                    circuit.isOvertaken,
+                    clocks,
+                    out);
             if (hop == 1 && circuit.hopsDone == 1 && !ownDoing) {
                 vanguards.failedAsSecondHop(failedAt, clocks.steadyMillis());
             }
         }
         return Optional.of(new BuildOutcome.Failed(circuit.path, circuit.request, failedAt, failure.code()));
+    }
+
+    void abandon(Predicate<CircuitRequest> unwanted, Effects<RoutingEffect> out) {
+        circuits()
+                .filter(circuit -> circuit.request.filter(unwanted).isPresent())
+                .forEach(circuit -> {
+                    byHandle.remove(circuit.handle);
+                    out.add(new RoutingEffect.DestroyOrigin(circuit.handle, "finished"));
+                });
     }
 
     void clear() {

@@ -1,12 +1,15 @@
 package org.nonos.mesh.routing;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Clocks;
@@ -29,6 +32,9 @@ final class CircuitPool {
 
     /** The streams of a short circuit may take this long to end once a longer path exists. Their users then ask for a new circuit. */
     private static final long REPLACE_GRACE_MILLIS = 5_000;
+
+    /** By this time a frozen relay has left the map, so a detour gives way if the map still has a longer path. */
+    private static final long DETOUR_MILLIS = 30_000;
 
     private final RoutingLimits limits;
     private final RelayPins pins;
@@ -78,6 +84,30 @@ final class CircuitPool {
                 .filter(circuit -> pins.refutes(circuit.path.hops(), circuit.onionKeys, clocks.wallMillis()))
                 .toList()
                 .forEach(circuit -> destroy(circuit, CircuitBuilder.UNCERTIFIED, out));
+    }
+
+    Optional<Path> pathOf(long handle) {
+        return Optional.ofNullable(byHandle.get(handle)).map(circuit -> circuit.path);
+    }
+
+    /** Destroys the idle circuits that have a relay of this silent path, because each would cost the next request another second. */
+    void dropIdleSharing(Path silent, Effects<RoutingEffect> out) {
+        circuits()
+                .filter(circuit -> circuit.isIdle() && !Collections.disjoint(circuit.path.hops(), silent.relays()))
+                .toList()
+                .forEach(circuit -> destroy(circuit, CircuitEnd.UNANSWERED.code(), out));
+    }
+
+    /** Notes that all hops of a path have answered, so that detours around them are replaced. */
+    void answered(Path path) {
+        circuits()
+                .filter(circuit -> !Collections.disjoint(circuit.avoided, path.hops()))
+                .forEach(CircuitPool::endDetour);
+    }
+
+    private static void endDetour(OriginCircuit circuit) {
+        circuit.avoided = Set.of();
+        circuit.hopsOffered = circuit.path.hops().size();
     }
 
     void clear() {
@@ -256,6 +286,9 @@ final class CircuitPool {
         if (circuit.ageMillis(steadyMillis) >= limits.circuitLifeMillis()) {
             destroy(circuit, "lifetime", out);
             return;
+        }
+        if (!circuit.avoided.isEmpty() && circuit.ageMillis(steadyMillis) >= DETOUR_MILLIS) {
+            endDetour(circuit);
         }
         if (circuit.path.isShort() && isDueForReplacement(circuit, clocks)) {
             destroy(circuit, "outdone", out);

@@ -24,12 +24,15 @@ final class CircuitRequest {
     final long patientUntilMillis;
 
     final Set<NodeId> failedAt = new HashSet<>();
+    /** Holds the relay that was last found frozen or out of service. A path goes around it even if it is shorter, where the rule allows that. */
+    Set<NodeId> outOfService = Set.of();
+
     int attempts;
 
     /** How many hops the longest path had when a short one was last drawn for it. */
     int hopsOffered;
 
-    /** Whether it waits up to {@link RoutingLimits#longestAcquireMillis}, for dead links to time out. */
+    /** Whether it waits up to {@link RoutingLimits#longestAcquireMillis}, for dead links to time out or for a slow destination. */
     boolean prolonged;
 
     /** The next attempt takes this path again, whose links stand by now. */

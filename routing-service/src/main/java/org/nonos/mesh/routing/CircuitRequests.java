@@ -39,6 +39,7 @@ final class CircuitRequests {
     private final PathSelection paths;
     private final FullPaths fullPaths;
     private final ShortPathRule rule;
+    private final Detours detours;
     private final HeldBackWork heldBack;
     private final FareMarket market;
     private final CircuitPool pool;
@@ -46,6 +47,7 @@ final class CircuitRequests {
     private final SpareDemand spares;
     private final CircuitStems stems;
     private final BuildPace pace;
+    private final SlowDestinations slow;
     private final Set<CircuitRequest> waiting = new LinkedHashSet<>();
     private boolean lineUp;
     private long tickDueAtMillis = Long.MAX_VALUE;
@@ -63,7 +65,9 @@ final class CircuitRequests {
             CircuitBuilder builder,
             SpareDemand spares,
             CircuitStems stems,
-            BuildPace pace) {
+            BuildPace pace,
+            SlowDestinations slow) {
+        this.slow = slow;
         this.pace = pace;
         this.stems = stems;
         this.limits = limits;
@@ -71,6 +75,7 @@ final class CircuitRequests {
         this.paths = paths;
         this.fullPaths = fullPaths;
         this.rule = rule;
+        this.detours = new Detours(paths, rule);
         this.heldBack = heldBack;
         this.market = market;
         this.pool = pool;
@@ -102,6 +107,7 @@ final class CircuitRequests {
                 borrower,
                 clocks.steadyMillis() + limits.acquireMillis(),
                 clocks.steadyMillis() + Math.min(PATIENCE_MILLIS, limits.hopMillis()));
+        request.prolonged = slow.isProbedAsSlow(path.destination(), clocks);
         waiting.add(request);
         if (purpose == CircuitPurpose.DIRECT) {
             paths.toDial(path.destination())
@@ -142,7 +148,8 @@ final class CircuitRequests {
             pool.makeRoom(out);
         }
         CircuitFare fare = market.fareFor(request.fare, clocks.wallMillis());
-        if (repeat(request, fare, clocks, out)) {
+        if (repeat(request, fare, clocks, out)
+                || (detours.isNeeded(request, clocks.steadyMillis()) && startDetour(request, clocks, out))) {
             return;
         }
         Optional<Path> path = paths.choose(
@@ -151,6 +158,7 @@ final class CircuitRequests {
                 rule.drawsShortPaths(request.secrecy),
                 fare.order().fare(),
                 request.failedAt,
+                Set.of(),
                 present(),
                 clocks);
         boolean patient = clocks.steadyMillis() < request.patientUntilMillis;
@@ -199,6 +207,56 @@ final class CircuitRequests {
                 ? paths.spread(path.get(), request.path, request.failedAt, announcedLegs(), clocks)
                 : path.get();
         settle(start(request, chosen, fare, clocks, out), clocks, out);
+    }
+
+    /** Returns whether a path around the request's silent relays is being built. */
+    private boolean startDetour(CircuitRequest request, Clocks clocks, Effects<RoutingEffect> out) {
+        if (isFull() || isAtLimit(clocks)) {
+            return false;
+        }
+        CircuitFare fare = market.fareFor(request.fare, clocks.wallMillis());
+        Optional<Path> around = detours.find(request, fare.order().fare(), present(), clocks)
+                .filter(path ->
+                        builder.uncertifiedHop(path, clocks.wallMillis()).isEmpty());
+        around.ifPresent(path -> {
+            request.hopsOffered = rule.hopsOffered(request.path.destination(), request.purpose, clocks.wallMillis());
+            request.attempts++;
+            request.building = true;
+            settle(builder.start(path, fare, Optional.of(request), clocks, out), clocks, out);
+        });
+        return around.isPresent();
+    }
+
+    /** The stalled build goes on beside the new one, and the first to finish serves the request. */
+    private void overtake(CircuitBuild stalled, Clocks clocks, Effects<RoutingEffect> out) {
+        stalled.request
+                .filter(request -> waiting.contains(request)
+                        && Detours.serve(request)
+                        && request.attempts < limits.buildAttempts())
+                .ifPresent(request -> {
+                    if (stalled.isUntested) {
+                        stems.dropSharing(stalled.path, out);
+                    } else {
+                        builder.overtaken(stalled, clocks);
+                        detours.avoid(stalled.nextHop(), request, clocks.steadyMillis());
+                    }
+                    startDetour(request, clocks, out);
+                });
+    }
+
+    private boolean isBuilding(CircuitRequest request) {
+        return builder.circuits().anyMatch(circuit -> circuit.request.equals(Optional.of(request)));
+    }
+
+    /** Ends these requests and their builds. On a slow line, each further hop would cost half a second. */
+    void abandon(Predicate<Borrower> unwanted, Effects<RoutingEffect> out) {
+        cancel(unwanted);
+        builder.abandon(request -> unwanted.test(request.borrower), out);
+    }
+
+    /** Returns whether this node's line or the destination's is too slow for more than one leg. */
+    boolean isSlow(NodeId destination, Clocks clocks) {
+        return pace.isLineSlow(clocks.steadyMillis()) || slow.contains(destination, clocks);
     }
 
     /** Returns whether the request's last path is being built once more. A short path is judged anew, and so is one with a banned or distrusted hop. */
@@ -309,6 +367,12 @@ final class CircuitRequests {
     }
 
     void closed(RoutingInput.CircuitClosed closed, Clocks clocks, Effects<RoutingEffect> out) {
+        if (closed.end() == CircuitEnd.UNANSWERED) {
+            pool.pathOf(closed.handle()).ifPresent(path -> {
+                pool.dropIdleSharing(path, out);
+                stems.dropSharing(path, out);
+            });
+        }
         pool.closed(closed, clocks, out);
         stems.closed(closed.handle());
         settle(builder.closed(closed, clocks, out), clocks, out);
@@ -332,6 +396,9 @@ final class CircuitRequests {
                         built.circuit(),
                         outcome.request().map(asked -> asked.purpose).orElse(CircuitPurpose.GENERAL),
                         outcome.request().map(asked -> asked.hopsOffered).orElse(0));
+                outcome.request().ifPresent(asked -> built.circuit().avoids(asked.outOfService));
+                detours.answered(built.circuit().path);
+                pool.answered(built.circuit().path);
                 if (paths.isSelf(built.circuit().path.destination())) {
                     bypassedUntilMillis = Long.MIN_VALUE;
                 }
@@ -354,6 +421,15 @@ final class CircuitRequests {
     /** Where the destination did not answer, it may have been the hop before it. */
     private void tryAgain(
             CircuitRequest request, BuildOutcome.Failed failed, Clocks clocks, Effects<RoutingEffect> out) {
+        boolean failedBefore = request.failedAt.contains(failed.at());
+        boolean atDestination = failed.at().equals(failed.path().destination());
+        if (!atDestination && Detours.serve(request) && Detours.isRefusal(failed)) {
+            detours.avoid(failed.at(), request, clocks.steadyMillis());
+        }
+        if (isBuilding(request)) {
+            failed.path().relays().stream().filter(failed.at()::equals).forEach(request.failedAt::add);
+            return;
+        }
         request.failed(failed.reason());
         // In an overloaded mesh a timeout says little about the relays, and other relays would have to dial further
         // links.
@@ -365,10 +441,10 @@ final class CircuitRequests {
         List<NodeId> relays = failed.path().relays();
         // There is no other way, and word that its link has ended may still be coming: attempts must not all go at
         // once.
-        if (request.failedAt.contains(failed.at()) || relays.isEmpty() || request.attempts >= limits.buildAttempts()) {
+        if (failedBefore || relays.isEmpty() || request.attempts >= limits.buildAttempts()) {
             pause(request, clocks);
         }
-        if (!failed.at().equals(failed.path().destination())) {
+        if (!atDestination) {
             request.failedAt.add(failed.at());
             // Other callers have further destinations to try.
             request.prolonged |= request.purpose == CircuitPurpose.MIRROR
@@ -417,6 +493,7 @@ final class CircuitRequests {
                 late = builder.late(clocks, out)) {
             settle(late, clocks, out);
         }
+        builder.takeStalled(clocks.steadyMillis()).forEach(stalled -> overtake(stalled, clocks, out));
         expire(clocks.steadyMillis(), out);
         serveWaiting(clocks, out);
         buildSpares(clocks, out);
@@ -476,10 +553,11 @@ final class CircuitRequests {
         }
     }
 
-    /** An overloaded mesh gets no circuits that nobody waits for. */
+    /** An overloaded mesh, and a slow line, get no circuits that nobody waits for. */
     private boolean hasRoomAhead(Clocks clocks) {
         return lineUp
                 && !pace.isOverloaded(clocks.steadyMillis())
+                && !pace.isLineSlow(clocks.steadyMillis())
                 && builder.size() < limits.maxBuilding() / 2
                 && pool.size() + builder.size() + stems.size() < limits.maxCircuits() / 2;
     }
@@ -502,13 +580,17 @@ final class CircuitRequests {
 
     private void buildSpares(Clocks clocks, Effects<RoutingEffect> out) {
         for (NodeId destination : spares.due(clocks.steadyMillis())) {
-            if (limits.idlePerDestination() > 0 && hasRoomAhead(clocks) && !hasSpare(destination)) {
+            if (limits.idlePerDestination() > 0
+                    && hasRoomAhead(clocks)
+                    && !slow.contains(destination, clocks)
+                    && !hasSpare(destination)) {
                 CircuitFare fare = market.fareFor(FareOrder.USUAL, clocks.wallMillis());
                 paths.choose(
                                 PathRequest.single(destination, Set.of()),
                                 CircuitPurpose.GENERAL,
                                 paths.isSmallMesh(),
                                 fare.order().fare(),
+                                Set.of(),
                                 Set.of(),
                                 present(),
                                 clocks)

@@ -1,12 +1,14 @@
 package org.nonos.mesh.routing;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.routing.path.Path;
 
@@ -87,6 +89,16 @@ final class CircuitStems {
                 .findFirst();
         oldest.ifPresent(ready::remove);
         return oldest;
+    }
+
+    /** Destroys the stems that have a relay of this silent path. */
+    void dropSharing(Path silent, Effects<RoutingEffect> out) {
+        for (CircuitBuild stem : List.copyOf(ready)) {
+            if (!Collections.disjoint(stem.path.hops(), silent.relays())) {
+                ready.remove(stem);
+                out.add(new RoutingEffect.DestroyOrigin(stem.handle, CircuitEnd.UNANSWERED.code()));
+            }
+        }
     }
 
     void closed(long handle) {

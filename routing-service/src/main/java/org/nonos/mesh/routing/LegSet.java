@@ -1,10 +1,12 @@
 package org.nonos.mesh.routing;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
@@ -90,6 +92,25 @@ final class LegSet {
                     ? Optional.of(Decoded.refused(code, sentence))
                     : Optional.empty();
         }
+    }
+
+    /** Further legs to one node gain nothing on a slow line. Refuses those that are not ready, and returns them. */
+    List<Leg> giveUpSurplus(Predicate<NodeId> slow, Predicate<Leg> hopeless) {
+        Set<NodeId> reached = legs.stream()
+                .filter(leg -> leg.lent().isPresent())
+                .map(leg -> leg.path.destination())
+                .collect(Collectors.toCollection(HashSet::new));
+        List<Leg> surplus = new ArrayList<>();
+        for (Leg leg : legs) {
+            if (leg.isOpen()
+                    && !hopeless.test(leg)
+                    && !reached.add(leg.path.destination())
+                    && slow.test(leg.path.destination())) {
+                leg.answer = Decoded.refused("busy", "the line is too slow for a further leg");
+                surplus.add(leg);
+            }
+        }
+        return surplus;
     }
 
     /** @param hopeless whether a leg that is open has no path at present */

@@ -42,6 +42,10 @@ final class LegSets {
         byAsk.put(request.ask(), set);
         for (int i = 0; i < request.legs(); i++) {
             LegSet.Leg leg = set.add(transfers);
+            if (set.giveUpSurplus(node -> circuits.isSlow(node, clocks), circuits::hasNoPath)
+                    .contains(leg)) {
+                continue;
+            }
             circuits.acquire(leg.path, request.purpose(), request.secrecy(), request.fare(), leg, clocks, out);
         }
     }
@@ -62,6 +66,10 @@ final class LegSets {
             return;
         }
         for (LegSet set : List.copyOf(byAsk.values())) {
+            List<LegSet.Leg> surplus = set.giveUpSurplus(node -> circuits.isSlow(node, clocks), circuits::hasNoPath);
+            if (!surplus.isEmpty()) {
+                circuits.abandon(surplus::contains, out);
+            }
             if (set.isSettled(circuits::hasNoPath, clocks.steadyMillis())) {
                 byAsk.remove(set.request.ask());
                 circuits.cancel(set.legs::contains);

@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing;
 
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -35,6 +36,9 @@ final class OriginCircuit {
 
     /** For a short circuit, the hops of the longest path when it was drawn, or its own if they are more. */
     int hopsOffered;
+
+    /** Holds the relays around which this short circuit is a detour, for as long as they count as out of service. */
+    Set<NodeId> avoided = Set.of();
 
     /** When a short circuit has to make way for a longer path. */
     long replaceAtMillis = Long.MAX_VALUE;
@@ -81,6 +85,11 @@ final class OriginCircuit {
 
     NodeId firstHop() {
         return path.hops().getFirst();
+    }
+
+    /** Notes the relays that the circuit's request has found out of service. */
+    void avoids(Set<NodeId> relays) {
+        avoided = path.isShort() ? Set.copyOf(relays) : Set.of();
     }
 
     boolean isIdle() {

@@ -51,6 +51,19 @@ final class RelayEvidence {
     }
 
     /**
+     * A relay is so late that another path is tried. {@link BlockingGuards} compares that path with this one, and so must hear now what
+     * the timeout would tell it too late.
+     */
+    void overtaken(Path path, CircuitPurpose purpose, NodeId hop, Clocks clocks) {
+        if (hop.equals(path.hops().getFirst())) {
+            blocking.ignored(hop, clocks.wallMillis());
+        } else if (testsGuard(path, purpose)) {
+            blocking.failedBehind(path, clocks.wallMillis());
+        }
+    }
+
+    /**
+     * @param overtaken whether {@link #overtaken} has been called for this build
      * @param hop which did not answer as it should
      * @param ownDoing whether none had a part in it
      * @param outOfService whether the hop has said that it takes no circuits at present
@@ -61,6 +74,7 @@ final class RelayEvidence {
             NodeId hop,
             boolean ownDoing,
             boolean outOfService,
+            boolean overtaken,
             Clocks clocks,
             Effects<RoutingEffect> out) {
         suspects.add(hop, clocks.steadyMillis());
@@ -74,7 +88,7 @@ final class RelayEvidence {
         } else {
             boolean atDestination = hop.equals(path.destination());
             guards.failedBehind(first, path.destination(), atDestination, clocks.wallMillis());
-            if (testsGuard(path, purpose)) {
+            if (testsGuard(path, purpose) && !overtaken) {
                 blocking.failedBehind(path, clocks.wallMillis());
             }
         }

@@ -162,14 +162,15 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         long firstHandle = random.nextLong() >>> 2;
         AnchorChoice anchors = new AnchorChoice(realm, cycles);
         Suspects suspects = new Suspects();
+        SlowDestinations slow = new SlowDestinations(topology);
         SpareDemand spares = new SpareDemand();
         RelayEvidence evidence = new RelayEvidence(nodes, weights, guards, blocking, suspects);
         PathSelection paths = new PathSelection(nodes, topology, chooser, blocking, suspects, vanguards);
         this.market = new FareMarket(chooser);
         this.pool = new CircuitPool(limits, pins, paths, shortPaths, spares, evidence, pace);
         HeldBackWork heldBack = new HeldBackWork(shortPaths, limits.circuitLifeMillis());
-        CircuitBuilder builder =
-                new CircuitBuilder(nodes, pins, evidence, vanguards, handshake, anchors, keyBytes, pace, firstHandle);
+        CircuitBuilder builder = new CircuitBuilder(
+                nodes, pins, evidence, vanguards, handshake, anchors, keyBytes, pace, slow, firstHandle);
         this.circuits = new CircuitRequests(
                 limits,
                 new CircuitRefusals(self, nodes, shortPaths),
@@ -182,7 +183,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 builder,
                 spares,
                 new CircuitStems(limits.idleMillis(), random),
-                pace);
+                pace,
+                slow);
         this.sets = new LegSets(circuits, pool, new TransferPaths(chooser), limits.maxWaiting());
         this.report = new RoutingReport(
                 nodes, pins, topology, guards, blocking, pool, builder, circuits, fullPaths, shortPaths, heldBack);
@@ -254,6 +256,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     RoutingInput.LinkProbed _,
                     RoutingInput.AskSlowRelays _,
                     RoutingInput.CircuitUse _,
+                    RoutingInput.LineSlow _,
                     RoutingInput.CreateIn _,
                     RoutingInput.DialFailed _,
                     RoutingInput.RollLineIn _,
@@ -387,6 +390,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     timer.changed();
                 }
             }
+            case RoutingInput.LineSlow _ -> pace.lineWasSlow(clocks.steadyMillis());
             case RoutingInput.FareWithheld withheld -> pool.withheld(withheld, clocks, out);
             case RoutingInput.CircuitDraining draining -> pool.hopStops(draining, clocks, out);
             case RoutingInput.Stance(FeeStance stance) -> {

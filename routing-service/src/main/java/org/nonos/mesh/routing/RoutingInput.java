@@ -182,6 +182,9 @@ public sealed interface RoutingInput {
     /** That hop, counted from 0, has not confirmed its share, so it or the one before it keeps the fare. */
     record FareWithheld(long handle, int hop) implements RoutingInput {}
 
+    /** Says that bytes are trickling through this node's line, and that answers may wait behind them. */
+    record LineSlow() implements RoutingInput {}
+
     /** That hop, counted from 0, will stop within seconds. */
     record CircuitDraining(long handle, int hop) implements RoutingInput {}
 

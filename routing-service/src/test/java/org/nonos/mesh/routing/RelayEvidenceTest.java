@@ -61,11 +61,11 @@ class RelayEvidenceTest {
         Path path = new Path(hops, false, "3 hops");
         List<RoutingEffect> told = new ArrayList<>();
 
-        evidence.failed(path, CircuitPurpose.GENERAL, hops.get(2), false, true, Clocks.at(0), told::add);
+        evidence.failed(path, CircuitPurpose.GENERAL, hops.get(2), false, true, false, Clocks.at(0), told::add);
         assertThat(told).isEmpty();
 
-        evidence.failed(path, CircuitPurpose.GENERAL, hops.get(1), false, true, Clocks.at(0), told::add);
-        evidence.failed(path, CircuitPurpose.GENERAL, hops.get(2), false, false, Clocks.at(0), told::add);
+        evidence.failed(path, CircuitPurpose.GENERAL, hops.get(1), false, true, false, Clocks.at(0), told::add);
+        evidence.failed(path, CircuitPurpose.GENERAL, hops.get(2), false, false, false, Clocks.at(0), told::add);
         assertThat(told).map(it -> ((RoutingEffect.Observe) it).subject()).isEqualTo(hops.subList(1, 3));
     }
 }

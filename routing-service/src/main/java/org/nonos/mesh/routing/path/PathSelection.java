@@ -58,6 +58,7 @@ public final class PathSelection {
      *
      * @param mayBeShort whether the longest path is drawn where there is no full one
      * @param failed where circuits for this request failed
+     * @param excluded the relays that the path must not have, even if it is shorter without them
      * @param present the paths of all circuits that there are
      */
     public Optional<Path> choose(
@@ -66,6 +67,7 @@ public final class PathSelection {
             boolean mayBeShort,
             int fare,
             Set<NodeId> failed,
+            Set<NodeId> excluded,
             Collection<Path> present,
             Clocks clocks) {
         if (purpose == CircuitPurpose.DIRECT) {
@@ -105,7 +107,8 @@ public final class PathSelection {
         return request.choose(
                 kept,
                 speedsFor(request, nowMillis),
-                wanted -> destination.flatMap(last -> forPurpose.apply(last, wanted.withSecondHops(secondHops))));
+                wanted -> destination.flatMap(last ->
+                        forPurpose.apply(last, wanted.avoidingToo(excluded).withSecondHops(secondHops))));
     }
 
     /**

@@ -193,6 +193,7 @@ final class PlaneClient implements AutoCloseable {
             case WITHHELD ->
                 core.accept(new RoutingInput.FareWithheld(
                         message.getWithheld().getHandle(), message.getWithheld().getHop()));
+            case LINE_SLOW -> core.accept(new RoutingInput.LineSlow());
             case DRAINING ->
                 core.accept(new RoutingInput.CircuitDraining(
                         message.getDraining().getHandle(), message.getDraining().getHop()));

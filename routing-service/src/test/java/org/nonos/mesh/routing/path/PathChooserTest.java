@@ -382,6 +382,7 @@ class PathChooserTest {
                         true,
                         0,
                         failed,
+                        Set.of(),
                         List.of(),
                         Clocks.at(NOW))
                 .orElseThrow();

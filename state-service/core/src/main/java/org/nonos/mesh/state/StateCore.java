@@ -311,6 +311,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.Asked question -> out.add(questions.answer(question));
             case StateInput.SessionOpened opened -> sessions.opened(opened, nowMillis, out);
             case StateInput.SessionReply reply -> sessions.reply(reply, nowMillis, out);
+            case StateInput.SessionProgress progress -> sessions.progress(progress, nowMillis);
             case StateInput.Verified verified -> exchange.verified(verified, nowMillis, out);
             case StateInput.SessionEnded ended -> sessions.ended(ended, nowMillis, out);
             case StateInput.GenerationsFound(String id, var present) -> {

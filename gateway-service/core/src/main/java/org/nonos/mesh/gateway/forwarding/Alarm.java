@@ -22,6 +22,11 @@ final class Alarm {
         }
     }
 
+    /** For the rare deadline that is too short to be rounded. */
+    void exactlyAt(long millis) {
+        atMillis = Math.min(atMillis, millis);
+    }
+
     /** For what is due once this time has passed. */
     void after(long millis) {
         at(millis + 1);

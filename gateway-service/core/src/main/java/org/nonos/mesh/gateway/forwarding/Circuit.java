@@ -84,6 +84,18 @@ abstract sealed class Circuit {
 
         int earlyCells;
         long askedAtMillis;
+        /** Holds how long the last hop took for its latest handshake or confirmation. */
+        long roundTripMillis;
+
+        long heardAtMillis;
+        /** Counts the DATA cells that this end has sent since any cell arrived. */
+        int cellsSinceHeard;
+        /** Holds when {@link StandingCircuits} gives the circuit up, unless a cell arrives. */
+        long answerDueMillis = Long.MAX_VALUE;
+
+        long dataAtMillis;
+        /** Counts the full DATA cells that have arrived without a pause. */
+        int runCells;
         /** When its hops' keys are changed next. */
         long cycleAtMillis = Long.MAX_VALUE;
 
@@ -106,6 +118,12 @@ abstract sealed class Circuit {
 
         void begin(CircuitPort port) {
             first = port;
+        }
+
+        void heard(long nowMillis) {
+            heardAtMillis = nowMillis;
+            cellsSinceHeard = 0;
+            answerDueMillis = Long.MAX_VALUE;
         }
 
         boolean drains() {

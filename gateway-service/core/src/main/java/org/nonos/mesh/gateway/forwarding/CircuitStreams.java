@@ -34,10 +34,14 @@ final class CircuitStreams {
     /** Nobody who heeds XOFF and the window makes more wait. */
     private static final int MOST_PIECES = STOP_PIECES + 2 * CongestionLimits.DEFAULT.mostCells();
 
+    private static final int CONNECT_ROUND_TRIPS = 4;
+
     private final Circuits circuits;
+    private final StandingCircuits standing;
     private long lastServed;
 
     CircuitStreams(Circuits circuits) {
+        this.standing = new StandingCircuits(circuits);
         this.circuits = circuits;
     }
 
@@ -67,6 +71,9 @@ final class CircuitStreams {
             circuits.emit(new ForwardingEffect.StreamEnded(
                     open.stream(), EndReason.RESOURCE_LIMIT, "the circuit has reached its limit of streams"));
             return;
+        }
+        if (open.replaceable()) {
+            standing.watch(origin);
         }
         CircuitStream stream = add(origin, open.stream(), origin.lastStream + 1);
         circuits.circuitAlarm.after(stream.openedAtMillis + circuits.limits.streamConnectTimeoutMillis());
@@ -112,6 +119,7 @@ final class CircuitStreams {
             circuits.protocol(origin);
         } else {
             stream.connected = true;
+            origin.roundTripMillis = circuits.nowMillis - stream.openedAtMillis;
             circuits.emit(new ForwardingEffect.StreamConnected(stream.ref));
             if (stream.optimistic) {
                 circuits.reportUse(origin);
@@ -255,6 +263,9 @@ final class CircuitStreams {
         RelayPayload.writeData(cell, number, piece.buffer(), piece.offset(), piece.length());
         circuit.seal(CellCommand.RELAY, cell);
         circuit.bytesOut += Cell.CELL_BYTES;
+        if (circuit instanceof Origin origin) {
+            origin.cellsSinceHeard++;
+        }
         if (flow.onSent()) {
             flow.mark(circuit.sealedTag(cell), circuits.nowMicros);
         }
@@ -321,15 +332,16 @@ final class CircuitStreams {
 
     /** Streams that nobody has answered end in time. */
     void tick(Origin origin) {
-        int patienceMillis = circuits.limits.streamConnectTimeoutMillis();
+        standing.tick(origin);
+        // A last hop that was slow to build the circuit is as slow to confirm a stream.
+        long patienceMillis =
+                Math.max(circuits.limits.streamConnectTimeoutMillis(), CONNECT_ROUND_TRIPS * origin.roundTripMillis);
         for (CircuitStream stream : List.copyOf(origin.streams.values())) {
-            if (!stream.connected && circuits.nowMillis - stream.openedAtMillis > patienceMillis) {
+            if (!stream.connected && circuits.isOverdue(origin, stream.openedAtMillis, patienceMillis)) {
                 circuits.refused("stream-timeout");
                 circuits.emit(new ForwardingEffect.StreamEnded(
                         stream.ref, EndReason.TIMEOUT, "the remote node did not answer in time"));
                 end(stream, EndReason.TIMEOUT);
-            } else if (!stream.connected) {
-                circuits.circuitAlarm.after(stream.openedAtMillis + patienceMillis);
             }
         }
     }

@@ -36,6 +36,9 @@ final class Circuits {
     private static final int TIMEOUT_GRAIN_MILLIS = 1_000;
     private static final int USE_REPORT_MILLIS = 5_000;
 
+    /** No answer is awaited for longer because cells are ahead of it. In this time, less than 1 kB/s brings a circuit's first window. */
+    private static final long MAX_QUEUED_MILLIS = 400_000;
+
     final GatewayLimits limits;
     final RandomGenerator random;
     final CellArena arena;
@@ -64,6 +67,7 @@ final class Circuits {
     final Alarm fareAlarm = new Alarm(TIMEOUT_GRAIN_MILLIS);
 
     final PlaneCounts counts = new PlaneCounts();
+    final SlowLine line = new SlowLine(this);
     private final CircuitTable<CircuitPort> table;
     /** Of the step under way. */
     private Effects<ForwardingEffect> out = effect -> {};
@@ -137,6 +141,21 @@ final class Circuits {
     /** A hop was asked for at that time, and may not answer. */
     void awaitHop(long askedAtMillis) {
         circuitAlarm.after(askedAtMillis + limits.extendTimeoutMillis());
+    }
+
+    /**
+     * Returns whether an answer is overdue. It is not while it may be queued behind other cells: those that still arrive
+     * on its circuit, or those of a slow line.
+     */
+    boolean isOverdue(Origin origin, long askedAtMillis, long timeoutMillis) {
+        long waitedMillis = nowMillis - askedAtMillis;
+        boolean queued = waitedMillis < MAX_QUEUED_MILLIS
+                && (line.isSlow() || nowMillis - origin.heardAtMillis <= timeoutMillis);
+        if (waitedMillis > timeoutMillis && !queued) {
+            return true;
+        }
+        circuitAlarm.after(Math.max(nowMillis, askedAtMillis + timeoutMillis));
+        return false;
     }
 
     // What goes out
@@ -253,9 +272,10 @@ final class Circuits {
         }
         origin.early.clear();
         endPort(origin.streamPort(), reason, null);
-        endStreams(origin, "the circuit closed: " + word);
+        // Routing hears first, so that it knows why the circuit ended when the streams' users ask for another.
         emit(new ForwardingEffect.CircuitClosed(
                 origin.handle, end, origin.drains() ? origin.stoppingHop : origin.layers.hops()));
+        endStreams(origin, "the circuit closed: " + word);
     }
 
     void closeRelayed(Relayed circuit, DestroyReason reason, @Nullable NodeId goneLink) {

@@ -89,6 +89,7 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
             case ForwardingInput.LinkUp(NodeId peer, boolean weOpened, byte[] secret) ->
                 links.up(peer, weOpened, secret);
             case ForwardingInput.LinkWritable(NodeId peer) -> links.writable(peer);
+            case ForwardingInput.LinkTrickles(NodeId peer) -> circuits.line.trickles(peer);
             case ForwardingInput.LinkDown(NodeId peer) -> links.down(peer);
             case ForwardingInput.CycleClosed(long cycle, byte[] anchor) -> upkeep.closed(cycle, anchor);
             case ForwardingInput.RoutingAttached() -> {
@@ -157,7 +158,8 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
             PlaneLink link = circuits.touched.get(i);
             link.touched = false;
             while (!link.queue.isEmpty() && outlet.wantsCells(link.peer)) {
-                int count = link.queue.take(batch, circuits.nowMillis);
+                int count = link.queue.take(
+                        batch, Math.clamp(outlet.maxCells(link.peer), 1, BATCH_CELLS), circuits.nowMillis);
                 outlet.send(link.peer, batch, count);
                 for (int at = 0; at < count; at++) {
                     circuits.arena.give(batch[at]);

@@ -40,6 +40,9 @@ public sealed interface ForwardingEffect {
     /** Tells routing that the hop, counted from 0, is about to stop. */
     record CircuitDraining(long handle, int hop) implements ForwardingEffect {}
 
+    /** Tells routing and the streams, at most once a second, that answers may be waiting on a {@link SlowLine}. */
+    record LineSlow() implements ForwardingEffect {}
+
     /** To trust. */
     record Counted(FareCount count) implements ForwardingEffect {}
 

@@ -98,8 +98,18 @@ public sealed interface ForwardingInput {
     /** Routing is about to dial this node for a short question. */
     record ExpectBriefLink(NodeId peer) implements ForwardingInput {}
 
-    /** @param stream a number that the shell chose, new for this plane and positive */
-    record OpenStream(long stream, long handle, String service) implements ForwardingInput {}
+    /** A link reads or writes so slowly that answers may wait for seconds behind its other bytes. */
+    record LinkTrickles(NodeId peer) implements ForwardingInput {}
+
+    /**
+     * @param stream a number that the shell chose, new for this plane and positive
+     * @param replaceable whether the opener tries another circuit if this one closes, so that a silent one is given up early
+     */
+    record OpenStream(long stream, long handle, String service, boolean replaceable) implements ForwardingInput {
+        public OpenStream(long stream, long handle, String service) {
+            this(stream, handle, service, false);
+        }
+    }
 
     /**
      * One piece, within the leave that {@code StreamWritable} gave. The buffer must not change any more.

@@ -63,15 +63,16 @@ final class HopCycles {
     }
 
     void tick(Origin origin) {
+        if (origin.closed) {
+            return;
+        }
         long waitingSince = Long.MAX_VALUE;
         for (OriginHop hop : origin.hops) {
             waitingSince = hop.awaitsAnswer() ? Math.min(waitingSince, hop.askedAtMillis) : waitingSince;
         }
         if (waitingSince != Long.MAX_VALUE) {
-            if (circuits.nowMillis - waitingSince > ANSWER_MILLIS) {
+            if (circuits.isOverdue(origin, waitingSince, ANSWER_MILLIS)) {
                 circuits.closeOrigin(origin, DestroyReason.TIMEOUT, CircuitEnd.CYCLE_TIMEOUT);
-            } else {
-                circuits.circuitAlarm.after(waitingSince + ANSWER_MILLIS);
             }
         } else if (circuits.nowMillis < origin.cycleAtMillis) {
             circuits.circuitAlarm.at(origin.cycleAtMillis);

@@ -115,13 +115,13 @@ final class LinkQueue {
         }
     }
 
-    /** Fills {@code into} with what goes next; answers how many. */
-    int take(byte[][] into, long nowMillis) {
+    /** Fills {@code into} with up to {@code maxCells} of what goes next; answers how many. */
+    int take(byte[][] into, int maxCells, long nowMillis) {
         int taken = 0;
-        while (taken < into.length && !control.isEmpty()) {
+        while (taken < maxCells && !control.isEmpty()) {
             into[taken++] = nextControl();
         }
-        while (taken < into.length) {
+        while (taken < maxCells) {
             CircuitPort port = ports.poll();
             if (port == null) {
                 break;
@@ -130,7 +130,7 @@ final class LinkQueue {
                 congested |= nowMillis - port.account.oldestMillis() > PAID_WAIT_MILLIS;
             }
             int before = taken;
-            int end = Math.min(into.length, taken + TURN_CELLS);
+            int end = Math.min(maxCells, taken + TURN_CELLS);
             for (byte[] cell = port.poll(); cell != null; cell = taken < end ? port.poll() : null) {
                 Cell.setCircuitId(cell, port.id());
                 into[taken++] = cell;

@@ -147,8 +147,8 @@ final class OriginSide {
         if (!origin.awaitsAnswer || origin.layers.hops() != 0) {
             return false;
         }
-        origin.awaitsAnswer = false;
-        circuits.emit(new ForwardingEffect.OriginCreated(origin.handle, reply));
+        origin.heard(circuits.nowMillis);
+        answered(origin, new ForwardingEffect.OriginCreated(origin.handle, reply));
         return true;
     }
 
@@ -161,6 +161,7 @@ final class OriginSide {
             return false;
         }
         origin.bytesIn += cell.length;
+        origin.heard(circuits.nowMillis);
         circuits.useAlarm.after(circuits.nowMillis);
         int hop = origin.layers.open(command, cell);
         if (hop == OriginLayers.NOT_RECOGNISED) {
@@ -200,7 +201,10 @@ final class OriginSide {
             case RelayMessage.ExtendFailed(DestroyReason reason)
             when origin.awaitsAnswer ->
                 circuits.closeOrigin(origin, DestroyReason.FINISHED, CircuitEnd.extendFailed(reason));
-            case RelayMessage.Data data -> streams.data(origin, data);
+            case RelayMessage.Data data -> {
+                circuits.line.data(origin, data.data().length == RelayMessage.MAX_DATA_BYTES);
+                streams.data(origin, data);
+            }
             case RelayMessage.End end -> streams.ended(origin, end);
             case RelayMessage.Xoff(int number) -> streams.stopped(origin, number, true);
             case RelayMessage.Xon(int number) -> streams.stopped(origin, number, false);
@@ -236,6 +240,7 @@ final class OriginSide {
     private void answered(Origin origin, ForwardingEffect answer) {
         if (origin.awaitsAnswer) {
             origin.awaitsAnswer = false;
+            origin.roundTripMillis = circuits.nowMillis - origin.askedAtMillis;
             circuits.emit(answer);
         } else {
             circuits.protocol(origin);
@@ -243,18 +248,15 @@ final class OriginSide {
     }
 
     void tick() {
-        long nowMillis = circuits.nowMillis;
         for (Origin origin : List.copyOf(circuits.origins.values())) {
-            if (origin.awaitsAnswer && nowMillis - origin.askedAtMillis > circuits.limits.extendTimeoutMillis()) {
+            if (origin.awaitsAnswer
+                    && circuits.isOverdue(origin, origin.askedAtMillis, circuits.limits.extendTimeoutMillis())) {
                 circuits.closeOrigin(origin, DestroyReason.TIMEOUT, CircuitEnd.TIMEOUT);
             } else {
                 streams.tick(origin);
                 hopCycles.tick(origin);
                 if (origin.drains()) {
                     closeOnceUnused(origin);
-                }
-                if (origin.awaitsAnswer) {
-                    circuits.awaitHop(origin.askedAtMillis);
                 }
             }
         }

@@ -40,4 +40,14 @@ public final class BurstDetector {
         backlogged = moreQueued;
         return afterPause;
     }
+
+    /**
+     * Notes that the link holds cells back, or has done so until now, because its socket is slow to send. A stale estimate of the rate
+     * could otherwise keep a burst from ever being written.
+     *
+     * @return whether this begins the first burst after a pause
+     */
+    public boolean heldBack(long nowMillis) {
+        return written(BURST_BYTES, false, nowMillis);
+    }
 }

@@ -8,12 +8,14 @@ public final class ProbeBudget {
     /** Bursts that overlap would share the line. */
     public static final long GAP_MILLIS = 2_000;
 
+    private static final long SLOW_LINE_PAUSE_MILLIS = 600_000;
     private static final int AT_FIRST = 8;
     private static final double PER_SECOND = 2.0 / 86_400;
 
     private final TokenBucket received = new TokenBucket(PER_SECOND, AT_FIRST, 0);
     private final TokenBucket sent = new TokenBucket(PER_SECOND, AT_FIRST, 0);
     private final TokenBucket sentToMembers = new TokenBucket(1.0 / 3_600, 32, 0);
+    private long askAtMillis = Long.MIN_VALUE;
     private long nextBurstMillis = Long.MAX_VALUE;
 
     /** Until then no burst is sent. */
@@ -26,7 +28,12 @@ public final class ProbeBudget {
     }
 
     public synchronized boolean mayAsk(long nowMillis) {
-        return received.has(nowMillis);
+        return nowMillis >= askAtMillis && received.has(nowMillis);
+    }
+
+    /** A burst fills a line of 64 kbit/s for a quarter of a minute, so a node that reads such a line asks for none for a while. */
+    public synchronized void lineWasSlow(long nowMillis) {
+        askAtMillis = nowMillis + SLOW_LINE_PAUSE_MILLIS;
     }
 
     public synchronized void received(long nowMillis) {

@@ -93,6 +93,10 @@ public final class ReadTurns {
         return bulk && busyBytes >= BUSY_BYTES ? turnMicros : 0;
     }
 
+    public boolean isWithinRecord() {
+        return missingBytes > 0;
+    }
+
     /** Returns the bytes to wait for outside a turn: the rest of the record that has begun, or else one byte. */
     public int neededBytes() {
         return missingBytes > PACKET_BYTES ? Math.min(missingBytes, BATCH_BYTES) : 1;

@@ -92,7 +92,7 @@ class PrecedenceTest {
                     queue.add(port, arena.take(), 0);
                 }
             }
-            assertThat(queue.take(batch, 0)).isEqualTo(batch.length);
+            assertThat(queue.take(batch, batch.length, 0)).isEqualTo(batch.length);
             for (byte[] cell : batch) {
                 shares[ports.indexOf(link.circuits.get(Cell.circuitId(cell)).value())] += 1.0 / cells;
                 arena.give(cell);

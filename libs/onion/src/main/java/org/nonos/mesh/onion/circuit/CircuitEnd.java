@@ -29,6 +29,8 @@ public enum CircuitEnd {
     TOO_MANY_HOPS(true),
     BAD_KEY_MATERIAL(true),
     ROUTING_RESTARTED(true),
+    /** A standing circuit did not confirm a stream soon. This node waits too briefly to blame anybody. */
+    UNANSWERED(true),
 
     /** A hop did not answer a handshake. */
     TIMEOUT(false),

@@ -317,6 +317,13 @@ public sealed interface StateInput {
     /** One whole message from the far node. */
     record SessionReply(long session, byte[] message) implements StateInput {}
 
+    /**
+     * An answer is arriving slowly.
+     *
+     * @param bytes how much more of it has come; 0 if only the gateway has found its line slow
+     */
+    record SessionProgress(long session, int bytes) implements StateInput {}
+
     /** Answers {@link StateEffect.Verify} for the reply to one request. The receipts end after the first batch with a false one. */
     record Verified(
             long session,

@@ -11,7 +11,7 @@ package org.nonos.mesh.state.api;
  * @param reconcileRetryMillis first pause after a failed reconciliation with a peer; doubles to 5 minutes
  * @param openMillis how long the first answer on a stream may take, the circuit's building included
  * @param replyMillis how long the far node may stay silent while something is asked of it, after its first answer
- * @param fetchRetryMillis first pause after all holders failed; doubles to 30 seconds
+ * @param fetchRetryMillis first pause after all holders failed; doubles to 10 seconds
  * @param fetchRounds how often all holders are tried before a fetch fails
  * @param holderLeaseCycles how long a first offer to serve stands; see {@code HolderOffers}
  * @param seededReceipts whether serving a capsule makes a receipt, at most one per capsule and cycle

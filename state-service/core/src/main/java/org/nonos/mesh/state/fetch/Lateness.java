@@ -27,6 +27,12 @@ interface Lateness {
     /** A leg counts as slow when its gaps are this many times as long as the helper's. */
     int SLOW_GAPS = 3;
 
+    /** On a slow line a leg waits its turn behind the others, and TCP can starve it for a while. */
+    long SLOW_LINE_SILENCE_MILLIS = 45_000;
+
+    /** On an uplink of 64 kbit/s, the short first answers of three legs take four seconds before any shard begins. */
+    long FIRST_SILENCE_MILLIS = 6_000;
+
     /** @param leg the number of the leg that was last asked for the shard */
     boolean isLate(int leg, long askedAtMillis);
 
@@ -35,15 +41,37 @@ interface Lateness {
      * pause that both have seen counts against neither, and a leg cannot earn patience by answering ever more slowly.
      */
     static Lateness ofSilentLegs(Leg helper, List<Leg> live, long nowMillis) {
-        LegPace own = helper.pace();
+        if (helper.isOnSlowLine(nowMillis)) {
+            return onSlowLine(live, nowMillis);
+        }
         return (number, _) -> live.stream()
-                .noneMatch(leg -> leg.number() == number
-                        && leg.quietMillis(nowMillis)
-                                <= (leg.isHeard() && own.hasRate() ? stallMillis(own) : maxSilenceMillis(own)));
+                .noneMatch(leg -> leg.number() == number && leg.quietMillis(nowMillis) <= toleratedMillis(helper, leg));
+    }
+
+    private static double toleratedMillis(Leg helper, Leg other) {
+        LegPace own = helper.pace();
+        if (other.isHeard() && own.hasRate()) {
+            return stallMillis(own);
+        }
+        return mayShareUplink(helper, other) ? FIRST_SILENCE_MILLIS : maxSilenceMillis(own);
+    }
+
+    /** Returns whether both legs end at one holder, about whose speed neither has shown anything. */
+    private static boolean mayShareUplink(Leg helper, Leg other) {
+        return helper.shards() == 0 && other.shards() == 0 && helper.holder().equals(other.holder());
+    }
+
+    /** A helper that is slow itself would take a substitute's bytes from the line that the original needs. */
+    private static Lateness onSlowLine(List<Leg> live, long nowMillis) {
+        return (number, _) -> live.stream()
+                .noneMatch(leg -> leg.number() == number && leg.silentMillis(nowMillis) <= SLOW_LINE_SILENCE_MILLIS);
     }
 
     /** The legs of a swarm differ widely and share their lines, so a short silence there does not justify a second copy. */
     static Lateness ofStalledLegs(Leg helper, List<Leg> live, long nowMillis) {
+        if (helper.isOnSlowLine(nowMillis)) {
+            return onSlowLine(live, nowMillis);
+        }
         double usualMillis = Math.clamp(
                 SWARM_SILENCE_ANSWERS * helper.pace().meanAnswerMillis(),
                 SWARM_SILENCE_MILLIS,
@@ -59,6 +87,9 @@ interface Lateness {
      * original may arrive meanwhile.
      */
     static Lateness atTheEnd(Leg helper, List<Leg> live, long nowMillis) {
+        if (helper.isOnSlowLine(nowMillis)) {
+            return onSlowLine(live, nowMillis);
+        }
         LegPace own = helper.pace();
         if (helper.asked() >= LegLoad.MIN_WINDOW
                 && (!own.hasRate() || helper.asked() * own.meanGapMillis() > 2 * own.quickestAnswerMillis())) {
@@ -67,7 +98,10 @@ interface Lateness {
         Lateness silent = ofSilentLegs(helper, live, nowMillis);
         return (number, askedAtMillis) -> silent.isLate(number, askedAtMillis)
                 || (nowMillis - askedAtMillis > overdueMillis(own)
-                        && live.stream().anyMatch(leg -> leg.number() == number && isSlow(leg, own, nowMillis)));
+                        && live.stream()
+                                .anyMatch(leg -> leg.number() == number
+                                        && !mayShareUplink(helper, leg)
+                                        && isSlow(leg, own, nowMillis)));
     }
 
     private static boolean isSlow(Leg leg, LegPace helper, long nowMillis) {

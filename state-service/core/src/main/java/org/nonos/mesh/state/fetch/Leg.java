@@ -17,6 +17,12 @@ import org.nonos.mesh.state.time.TimeOfDay;
 /** One stream of a fetch: what it was asked for, and how it does. What an answer is worth is its user's business. */
 final class Leg implements Sessions.SessionUser {
 
+    /** A leg that needs longer for a shard has less than 22 kB/s. */
+    private static final long FAST_SHARD_MILLIS = 3_000;
+
+    /** Fewer bytes are no sign of life, or a holder could keep a leg with one byte now and then. */
+    private static final int MIN_PROGRESS_BYTES = 2_048;
+
     private final int number;
     private final NodeId holder;
     private final boolean keptApart;
@@ -31,6 +37,11 @@ final class Leg implements Sessions.SessionUser {
     private Way way = Way.UNKNOWN;
     private long drainAtMillis = Long.MAX_VALUE;
     private long quietSinceMillis;
+    private long progressAtMillis = Long.MIN_VALUE;
+    private int progressBytes;
+    private boolean fast;
+    private long fullAnswerMillis;
+    private long pollMillis;
     private long fruitlessSinceMillis;
     private int requests;
     private int shards;
@@ -111,14 +122,34 @@ final class Leg implements Sessions.SessionUser {
             user.lied(this, "unasked-reply", nowMillis, out);
             return;
         }
+        if (request.want() instanceof Want.Supply) {
+            pollMillis = nowMillis - request.atMillis();
+        }
         // The short answers of a swarm say nothing about the rate, and must not hide that shards are overdue.
         if (!(request.want() instanceof Want.Supply)
                 && !(message instanceof StreamMessage.Refused refused
                         && refused.refusal() == StreamMessage.Refusal.BUSY)) {
+            if (message instanceof StreamMessage.Shard
+                    || message instanceof StreamMessage.Padding
+                    || message instanceof StreamMessage.Index) {
+                fast = quietMillis(nowMillis) < FAST_SHARD_MILLIS;
+                fullAnswerMillis = quietMillis(nowMillis);
+            }
             pace.answered(nowMillis - request.atMillis(), quietMillis(nowMillis));
             quietSinceMillis = nowMillis;
+        } else if (message instanceof StreamMessage.Refused) {
+            progressAtMillis = nowMillis;
         }
         user.answered(this, request.want(), message, nowMillis, out);
+    }
+
+    @Override
+    public void progressed(int bytes, long nowMillis) {
+        progressBytes += bytes;
+        if (progressBytes >= MIN_PROGRESS_BYTES) {
+            progressBytes = 0;
+            progressAtMillis = nowMillis;
+        }
     }
 
     @Override
@@ -208,6 +239,31 @@ final class Leg implements Sessions.SessionUser {
 
     long quietMillis(long nowMillis) {
         return nowMillis - quietSinceMillis;
+    }
+
+    /** Like {@link #quietMillis}, but the parts of an unfinished answer count too. */
+    long silentMillis(long nowMillis) {
+        return nowMillis - Math.max(quietSinceMillis, progressAtMillis);
+    }
+
+    /** Returns whether the leg's latest full-sized answer came quickly. */
+    boolean isFast() {
+        return fast;
+    }
+
+    /** Returns how long the leg worked on its latest full-sized answer, or 0 before the first. */
+    long fullAnswerMillis() {
+        return fullAnswerMillis;
+    }
+
+    /** Returns whether the node's line is slow, and this leg has not shown otherwise. */
+    boolean isOnSlowLine(long nowMillis) {
+        return !fast && sessions.inflow().isSlow(nowMillis);
+    }
+
+    /** Returns how long the latest question about the node's supply took, or 0 before the first answer. */
+    long pollMillis() {
+        return pollMillis;
     }
 
     LegPace pace() {

@@ -34,6 +34,10 @@ final class LegSupply {
         return askedNeed != null;
     }
 
+    long polledAtMillis() {
+        return polledAtMillis;
+    }
+
     boolean isPolling() {
         return polling;
     }

@@ -100,7 +100,7 @@ final class Lookup {
         // Denials do not cut short a reply that is on its way: liars are quick.
         boolean nobodyLeft = unasked.isEmpty() || denials >= DENIALS;
         if (lists >= (key.isPresent() ? 1 : HOLDER_LISTS)
-                || nowMillis >= deadlineMillis
+                || sessions.inflow().hasPassed(deadlineMillis, nowMillis)
                 || nobodyLeft && open.isEmpty()) {
             cancel(out);
             return false;

@@ -44,6 +44,15 @@ final class SwarmFetch {
     /** Shorter gaps between answers are bursts, and do not show that one leg is faster than another. */
     private static final double MIN_GAP_MILLIS = 40;
 
+    /** A question that takes this long has passed a slow line or a long queue. */
+    private static final long SLOW_POLL_MILLIS = 1_000;
+
+    /** A leg that answers questions slowly is asked this often while the line is slow. */
+    private static final long SLOW_LINE_POLL_MILLIS = 10_000;
+
+    /** While bytes trickle in, or the holder answers slowly, a fetch waits this many times as long for a shard before it leaves the swarm. */
+    private static final int SLOW_LINE_FACTOR = 4;
+
     private enum Stage {
         ALONE,
         IN_SWARM,
@@ -67,7 +76,9 @@ final class SwarmFetch {
     private boolean hasNews;
     private long enteredAtMillis;
     private long maintainedAtMillis;
+    private long slowReviewAtMillis;
     private long fruitlessMillis;
+    private long patienceUsedMillis;
 
     /** @param whole is false for a range, which reads from complete holders only */
     SwarmFetch(
@@ -113,6 +124,7 @@ final class SwarmFetch {
             for (Leg leg : legs.open()) {
                 boolean hasWork = window.hasUnbegun(leg.supply().generations());
                 if (leg.supply().isPollDue(need, hasWork, leg.shards(), nowMillis)
+                        && !sparesLine(leg, nowMillis)
                         && (!hasWork || !leg.supply().isAware() || leg.supply().isBusyHolder() || hasRoom.test(leg))
                         && !(window.allArrived() && leg.supply().isAware())) {
                     poll(leg, need, ask, nowMillis);
@@ -212,6 +224,7 @@ final class SwarmFetch {
             return;
         }
         fruitlessMillis = 0;
+        patienceUsedMillis = 0;
         sources.delivered(leg.holder(), nowMillis);
         if (!leg.supply().isBusyHolder()) {
             shortfall.delivered();
@@ -233,7 +246,8 @@ final class SwarmFetch {
         hasNews = false;
         maintainedAtMillis = nowMillis;
         fruitlessMillis += stepMillis;
-        if (fruitlessMillis >= GIVE_UP_MILLIS || legs.hasMetTooManyLiars()) {
+        patienceUsedMillis += hasSlowSource() || isCrawling(nowMillis) ? stepMillis / SLOW_LINE_FACTOR : stepMillis;
+        if (patienceUsedMillis >= GIVE_UP_MILLIS || legs.hasMetTooManyLiars() || isOwnLineTooSlow(nowMillis)) {
             stage = Stage.OFF;
             legs.open().forEach(Leg::drain);
             return;
@@ -242,7 +256,46 @@ final class SwarmFetch {
         linked.maintain(nowMillis, out);
         window.dropUnrequested();
         measureShortfall(stepMillis, nowMillis, out);
-        sources.maintain(fruitlessMillis >= STALLED_MILLIS + linked.patienceMillis(), need(nowMillis), nowMillis, out);
+        // New circuits would take the line from the shards that are trickling in.
+        if (!isCrawling(nowMillis)
+                || nowMillis >= slowReviewAtMillis
+                || legs.open().isEmpty()) {
+            slowReviewAtMillis = nowMillis + SLOW_LINE_POLL_MILLIS;
+            sources.maintain(
+                    fruitlessMillis >= STALLED_MILLIS + linked.patienceMillis(), need(nowMillis), nowMillis, out);
+        }
+    }
+
+    private boolean hasSlowSource() {
+        return legs.open().stream()
+                .anyMatch(leg -> leg.supply().isBusyHolder() && leg.pollMillis() >= SLOW_POLL_MILLIS);
+    }
+
+    private boolean isCrawling(long nowMillis) {
+        return parts.sessions().inflow().staysBelow(LegThrottle.SLOW_BYTES_PER_SECOND, nowMillis);
+    }
+
+    /**
+     * If shards trickle even from a source that is neither busy nor the publisher, this node's own line is the limit. The swarm's questions and
+     * circuits would then take half of it.
+     */
+    private boolean isOwnLineTooSlow(long nowMillis) {
+        return isCrawling(nowMillis)
+                && legs.live().stream().noneMatch(Leg::isFast)
+                && legs.open().stream()
+                        .anyMatch(leg -> leg.supply().isKnown()
+                                && !leg.supply().isBusyHolder()
+                                && !leg.holder().equals(manifest.description().publisher())
+                                && leg.asked() > 0
+                                && leg.quietMillis(nowMillis) - leg.silentMillis(nowMillis) >= STALLED_MILLIS);
+    }
+
+    /** Each answer costs a slow node half a second of its line. */
+    private boolean sparesLine(Leg leg, long nowMillis) {
+        return leg.pollMillis() >= SLOW_POLL_MILLIS
+                && leg.supply().isAware()
+                && nowMillis - leg.supply().polledAtMillis() < SLOW_LINE_POLL_MILLIS
+                && parts.sessions().inflow().isSlow(nowMillis);
     }
 
     /** While the publisher is working on this fetch's requests, asking the publisher for more would gain nothing. */

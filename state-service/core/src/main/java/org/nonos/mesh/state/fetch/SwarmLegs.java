@@ -169,6 +169,10 @@ final class SwarmLegs {
     }
 
     private Optional<Leg> leastUseful(long nowMillis) {
+        if (parts.sessions().inflow().staysBelow(LegThrottle.SLOW_BYTES_PER_SECOND, nowMillis)) {
+            // Behind a slow holder, every member has nothing for minutes.
+            return Optional.empty();
+        }
         return sources(nowMillis).stream()
                 .filter(leg -> leg.isOpen() && leg.fruitlessMillis(nowMillis) >= KEPT_MILLIS && leg.asked() == 0)
                 .max(Comparator.comparingLong(leg -> leg.fruitlessMillis(nowMillis)));

@@ -35,12 +35,15 @@ final class TransferLegs {
     /** So long a node that has lost all links spends no tries. */
     private static final long OUTAGE_MILLIS = 360_000;
 
-    private static final long LONGEST_PAUSE_MILLIS = 30_000;
+    private static final long LONGEST_PAUSE_MILLIS = 10_000;
     /** A node that dies takes every leg through it in one moment: those that take their place are drawn together. */
     private static final long TOGETHER_MILLIS = 50;
 
     /** For so long after the first leg has opened, shards are left for those that are still opening. */
     private static final long STRAGGLER_MILLIS = 300;
+
+    /** Routing gives one leg on a slow line, and that leg may need this long to show the fetch that more would not help. */
+    private static final long FIRST_SHARD_MILLIS = 15_000;
 
     private static final int REMEMBERED = 16;
     private static final int MAX_SUSPECTS = 8;
@@ -54,6 +57,7 @@ final class TransferLegs {
     private final boolean whole;
     private final boolean named;
     private final int wanted;
+    private final LegThrottle throttle;
     private final DirectLegs direct;
     private final FareOrder fare;
     private final Transfer.Parts parts;
@@ -65,6 +69,8 @@ final class TransferLegs {
     private final Map<NodeId, Integer> denials = new HashMap<>();
     private final Set<NodeId> liars = new LinkedHashSet<>();
     private final LinkedHashSet<NodeId> suspects = new LinkedHashSet<>();
+    private final Set<NodeId> tried = new HashSet<>();
+    private long awaitsFirstShardUntilMillis = Long.MIN_VALUE;
     private int opened;
     private int fruitlessAttempts;
     private int emptyRounds;
@@ -94,6 +100,7 @@ final class TransferLegs {
         this.whole = whole;
         this.named = named || options.direct();
         this.wanted = options.legs();
+        this.throttle = new LegThrottle(parts.sessions().inflow());
         this.direct = new DirectLegs(options.direct(), parts.links());
         this.parts = parts;
         this.user = user;
@@ -106,6 +113,7 @@ final class TransferLegs {
      */
     boolean maintain(long nowMillis, Effects<StateEffect> out) {
         drainExpiring(nowMillis);
+        throttle.review(live(), nowMillis);
         int missing = wanted
                 - (int) legs.stream()
                         .filter(leg -> leg.isLive() && !leg.isDraining())
@@ -119,6 +127,13 @@ final class TransferLegs {
             return true;
         }
         Set<NodeId> holders = holders();
+        boolean awaitsFirstShard = nowMillis < awaitsFirstShardUntilMillis
+                && !open().isEmpty()
+                && live().stream().allMatch(leg -> leg.shards() == 0);
+        if (awaitsFirstShard || throttle.holdsBack(live(), nowMillis)) {
+            tryAnotherHolder(holders, nowMillis, out);
+            return true;
+        }
         if (live().isEmpty() && roundsOver(holders) >= parts.timing().fetchRounds() && !pathWait.goesOn(nowMillis)) {
             return false;
         }
@@ -137,6 +152,15 @@ final class TransferLegs {
             open(missing, holders, nowMillis, out);
         }
         return true;
+    }
+
+    /** The holder may be slow, and not the line. As many holders as the fetch has legs get one try each. */
+    private void tryAnotherHolder(Set<NodeId> holders, long nowMillis, Effects<StateEffect> out) {
+        holders.removeAll(tried);
+        if (!holders.isEmpty() && tried.size() < wanted) {
+            pause(nowMillis);
+            open(1, holders, nowMillis, out);
+        }
     }
 
     /** Replaces direct legs that do not open with relayed ones, and relayed legs with direct ones once their source is linked. */
@@ -269,6 +293,9 @@ final class TransferLegs {
             Leg leg =
                     new Leg(opened, holder, keptApart && !skipsRelays, user, parts.sessions(), parts.time(), nowMillis);
             legs.add(leg);
+            if (tried.size() < wanted) {
+                tried.add(holder);
+            }
             if (skipsRelays) {
                 direct.add(leg);
             }
@@ -372,6 +399,8 @@ final class TransferLegs {
         boolean noneLeft = live().isEmpty();
         if (leg.shards() > 0 || others && noneLeft) {
             attemptAtMillis = nowMillis + (noneLeft ? 0 : TOGETHER_MILLIS);
+        } else if (neverOpened && !open().isEmpty()) {
+            awaitsFirstShardUntilMillis = nowMillis + FIRST_SHARD_MILLIS;
         }
     }
 

@@ -66,6 +66,11 @@ public final class MessageFraming {
                 : Decoded.ok(messages);
     }
 
+    /** Returns how many bytes of the unfinished message have arrived. */
+    public int unfinishedBytes() {
+        return messageFilled;
+    }
+
     private void cut(ByteBuffer piece, List<byte[]> messages) {
         while (piece.hasRemaining() && !refused) {
             if (lengthFilled < LENGTH_BYTES) {

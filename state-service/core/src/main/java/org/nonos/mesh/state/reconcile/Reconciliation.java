@@ -289,12 +289,17 @@ final class Reconciliation implements Sessions.SessionUser {
 
     @Override
     public void tick(long nowMillis, Effects<StateEffect> out) {
-        if ((!heard && nowMillis - startedAtMillis > parts.timing().openMillis())
+        if ((!heard
+                        && parts.sessions()
+                                .inflow()
+                                .hasPassed(startedAtMillis + parts.timing().openMillis() + 1, nowMillis))
                 || replies.awaitsVerdictSince(nowMillis - VERDICT_MILLIS)) {
             fail(nowMillis, out);
         } else if (heard
                 && !unanswered.isEmpty()
-                && nowMillis - waitingSinceMillis > parts.timing().replyMillis()) {
+                && parts.sessions()
+                        .inflow()
+                        .hasPassed(waitingSinceMillis + parts.timing().replyMillis() + 1, nowMillis)) {
             if (!parts.sessions().wasDelayedSince(waitingSinceMillis)) {
                 out.add(new Observe(peer, Behaviour.SILENT, "state-silent"));
             }

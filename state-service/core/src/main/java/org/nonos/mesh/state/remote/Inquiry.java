@@ -3,7 +3,9 @@ package org.nonos.mesh.state.remote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -30,6 +32,9 @@ public final class Inquiry implements Sessions.SessionUser {
 
     private long session;
     private boolean sent;
+    /** Opens the leg once more, and is null if that has happened or the inquiry has no leg. */
+    private @Nullable Consumer<Effects<StateEffect>> reopen;
+
     private Predicate<Way> acceptable = _ -> true;
     private Optional<String> heldBack = Optional.empty();
 
@@ -52,6 +57,12 @@ public final class Inquiry implements Sessions.SessionUser {
 
     /** Asks over a circuit of the kind that fetches of this secrecy use. */
     public void startOnLeg(NodeId node, Secrecy secrecy, Effects<StateEffect> out) {
+        reopen = effects -> openLeg(node, secrecy, effects);
+        openLeg(node, secrecy, out);
+    }
+
+    private void openLeg(NodeId node, Secrecy secrecy, Effects<StateEffect> out) {
+        sent = false;
         session = sessions.register(this);
         out.add(new StateEffect.OpenLegs(
                 List.of(new StateEffect.LegOpening(session, node)), List.of(), FareOrder.USUAL, secrecy));
@@ -90,15 +101,22 @@ public final class Inquiry implements Sessions.SessionUser {
         end(List.of(), out);
     }
 
+    /** A leg may come from routing's pool, and the gateway gives such a circuit up after a second of silence. */
     @Override
     public void ended(String reason, long nowMillis, Effects<StateEffect> out) {
         heldBack = Secrecy.shortPathIn(reason);
-        end(List.of(), out);
+        Consumer<Effects<StateEffect>> again = reopen;
+        reopen = null;
+        if (again != null && sent && replies.isEmpty()) {
+            again.accept(out);
+        } else {
+            end(List.of(), out);
+        }
     }
 
     @Override
     public void tick(long nowMillis, Effects<StateEffect> out) {
-        if (nowMillis >= deadlineMillis) {
+        if (sessions.inflow().hasPassed(deadlineMillis, nowMillis)) {
             end(List.of(), out);
         }
     }

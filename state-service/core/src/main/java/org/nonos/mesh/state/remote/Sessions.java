@@ -1,6 +1,9 @@
 package org.nonos.mesh.state.remote;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -22,6 +25,10 @@ public final class Sessions {
     private static final long MAX_TICK_GAP_MILLIS = 1_000;
 
     private final TreeMap<Long, SessionUser> users = new TreeMap<>();
+    /** Holds how much of each session's unfinished answer {@link #inflow} has counted. */
+    private final Map<Long, Integer> countedBytes = new HashMap<>();
+
+    private final Inflow inflow = new Inflow();
     private long last;
     private long lateAfterMillis = Long.MAX_VALUE;
     private long delayedAtMillis = Long.MIN_VALUE;
@@ -32,6 +39,9 @@ public final class Sessions {
         void opened(Way way, long nowMillis, Effects<StateEffect> out);
 
         void message(StreamMessage message, long nowMillis, Effects<StateEffect> out);
+
+        /** More bytes of an unfinished answer have arrived. */
+        default void progressed(int bytes, long nowMillis) {}
 
         /** The far node sent what is no message. */
         void garbage(String code, long nowMillis, Effects<StateEffect> out);
@@ -60,6 +70,7 @@ public final class Sessions {
     }
 
     public void close(long session, Effects<StateEffect> out) {
+        countedBytes.remove(session);
         if (users.remove(session) != null) {
             out.add(new CloseSession(session));
         }
@@ -77,6 +88,9 @@ public final class Sessions {
         if (user == null) {
             return;
         }
+        inflow.arrived(
+                input.message().length - Objects.requireNonNullElse(countedBytes.remove(input.session()), 0),
+                nowMillis);
         switch (StreamCodec.decode(input.message())) {
             case Decoded.Ok<StreamMessage>(StreamMessage message) -> user.message(message, nowMillis, out);
             case Decoded.Refused<StreamMessage>(String code, String ignoredDetail) -> {
@@ -86,7 +100,22 @@ public final class Sessions {
         }
     }
 
+    public void progress(StateInput.SessionProgress input, long nowMillis) {
+        SessionUser user = users.get(input.session());
+        if (user != null) {
+            countedBytes.merge(input.session(), input.bytes(), Integer::sum);
+            inflow.arrived(input.bytes(), nowMillis);
+            inflow.trickled(nowMillis);
+            user.progressed(input.bytes(), nowMillis);
+        }
+    }
+
+    public Inflow inflow() {
+        return inflow;
+    }
+
     public void ended(StateInput.SessionEnded input, long nowMillis, Effects<StateEffect> out) {
+        countedBytes.remove(input.session());
         SessionUser user = users.remove(input.session());
         if (user != null) {
             user.ended(input.reason(), nowMillis, out);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.gateway.FeeViews;
 import org.nonos.mesh.kit.local.LayerRefusal;
@@ -34,6 +35,7 @@ import org.nonos.mesh.state.api.StateEffect.OpenLegs;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.Way;
 import org.nonos.mesh.state.message.MessageFraming;
+import org.nonos.mesh.state.message.ProgressReports;
 import org.nonos.mesh.state.message.StreamCodec;
 
 /**
@@ -188,6 +190,10 @@ public final class FarStreams {
 
     /** Goes with the next {@link #flush}, so that short requests share a cell. */
     public void send(long session, byte[] message) {
+        FarStream stream = streams.get(session);
+        if (stream != null) {
+            stream.unanswered.incrementAndGet();
+        }
         ByteString framed = UnsafeByteOperations.unsafeWrap(MessageFraming.frame(message));
         if (Objects.requireNonNull(unsent.merge(session, framed, ByteString::concat))
                         .size()
@@ -225,6 +231,8 @@ public final class FarStreams {
         private final long session;
         private final NodeId peer;
         private final MessageFraming framing = new MessageFraming();
+        private final AtomicInteger unanswered = new AtomicInteger();
+        private final ProgressReports progress = new ProgressReports();
         private final StreamInputs inputs = new StreamInputs(inbox);
         private volatile @Nullable ClientCallStreamObserver<StreamData> call;
         private boolean over;
@@ -264,8 +272,12 @@ public final class FarStreams {
             }
         }
 
+        /** After an ordinary end the far node would still send its answers, which can fill a slow line for minutes. */
         synchronized void leave() {
-            if (call != null && !over) {
+            if (call != null && !over && unanswered.get() > 0) {
+                over = true;
+                call.cancel("abandoned", null);
+            } else if (call != null && !over) {
                 call.onNext(StreamData.newBuilder().setLast(true).build());
                 call.onCompleted();
             }
@@ -278,12 +290,19 @@ public final class FarStreams {
                 end(piece.getFailure());
                 return;
             }
-            inputs.add(
-                    piece.hasOpened() ? opened(piece.getOpened()) : replies(piece.getData()),
-                    () -> Objects.requireNonNull(call).request(1));
+            inputs.add(inputsOf(piece), () -> Objects.requireNonNull(call).request(1));
             if (piece.getLast()) {
                 end("the remote node closed the stream");
             }
+        }
+
+        private List<StateInput> inputsOf(StreamData piece) {
+            if (piece.hasOpened()) {
+                return opened(piece.getOpened());
+            }
+            return piece.getData().isEmpty() && !piece.getLast()
+                    ? List.of(new StateInput.SessionProgress(session, 0))
+                    : replies(piece.getData());
         }
 
         private List<StateInput> opened(StreamOpened opened) {
@@ -297,9 +316,15 @@ public final class FarStreams {
             // An empty message is refused by the core as any other nonsense is, and the holder blamed.
             List<byte[]> messages =
                     framing.add(data.asReadOnlyByteBufferList()).asOptional().orElse(List.of(new byte[0]));
+            unanswered.addAndGet(-messages.size());
             List<StateInput> replies = new ArrayList<>(messages.size());
             for (byte[] message : messages) {
                 replies.add(new StateInput.SessionReply(session, message));
+            }
+            int bytes = progress.arrived(
+                    !messages.isEmpty(), framing.unfinishedBytes(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+            if (bytes > 0) {
+                replies.add(new StateInput.SessionProgress(session, bytes));
             }
             return replies;
         }

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.nonos.mesh.local.shared.StreamData;
+import org.nonos.mesh.protocol.retry.DrainTime;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.message.MessageFraming;
+import org.nonos.mesh.state.message.StreamCodec;
 
 /**
  * One stream that a far node opened to this one. Its requests go to the core on the thread that brings them, which never
@@ -32,7 +34,7 @@ final class ServedStream implements StreamObserver<StreamData> {
     private final long number;
     private final StreamInputs inputs;
     private final MessageFraming framing = new MessageFraming();
-    private volatile long activeAtNanos = System.nanoTime();
+    private volatile long activeAtMillis = nowMillis();
     private volatile boolean over;
 
     // The stream's lock guards the fields below. It is never held while gRPC may call back.
@@ -41,6 +43,7 @@ final class ServedStream implements StreamObserver<StreamData> {
     private final ArrayDeque<byte[]> requests = new ArrayDeque<>();
 
     private final ArrayDeque<Answer> answers = new ArrayDeque<>();
+    private final DrainTime drain;
     private int unanswered;
     private boolean awaitsMessage = true;
     private boolean heardEnd;
@@ -49,7 +52,13 @@ final class ServedStream implements StreamObserver<StreamData> {
     /** @param pieces makes the answer, which happens only when the answer can go */
     record Answer(Supplier<List<byte[]>> pieces, boolean readsDisk) {}
 
-    ServedStream(ServedStreams owner, long number, ServerCallStreamObserver<StreamData> out, StreamInputs inputs) {
+    ServedStream(
+            ServedStreams owner,
+            long number,
+            ServerCallStreamObserver<StreamData> out,
+            StreamInputs inputs,
+            long idleMillis) {
+        this.drain = new DrainTime(idleMillis, UNANSWERED * StreamCodec.MAX_BYTES);
         this.owner = owner;
         this.number = number;
         this.out = out;
@@ -69,7 +78,7 @@ final class ServedStream implements StreamObserver<StreamData> {
 
     @Override
     public void onNext(StreamData message) {
-        activeAtNanos = System.nanoTime();
+        activeAtMillis = nowMillis();
         switch (framing.add(message.getData().asReadOnlyByteBufferList())) {
             case Decoded.Refused<List<byte[]>>(String code, String _) -> {
                 owner.refused(code);
@@ -178,16 +187,25 @@ final class ServedStream implements StreamObserver<StreamData> {
                         .build());
             }
         }
-        activeAtNanos = System.nanoTime();
+        activeAtMillis = nowMillis();
         synchronized (this) {
+            drain.wrote(framed.stream().mapToInt(ByteString::size).sum(), activeAtMillis);
             unanswered -= together.size();
         }
         advance();
     }
 
-    /** Ends the stream if nothing has come or gone for the given time. */
-    void closeIfIdle(long idleMillis) {
-        if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - activeAtNanos) < idleMillis) {
+    private static long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    private synchronized long idleAtMillis() {
+        return drain.deadlineMillis(activeAtMillis);
+    }
+
+    /** Ends the stream if nothing has come or gone for the idle time, which begins when a slow reader can have had its answers. */
+    void closeIfIdle() {
+        if (nowMillis() < idleAtMillis()) {
             return;
         }
         if (isHeldUpByReader()) {

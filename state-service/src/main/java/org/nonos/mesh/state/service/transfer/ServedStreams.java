@@ -68,7 +68,8 @@ public final class ServedStreams {
                 this,
                 last.incrementAndGet(),
                 (ServerCallStreamObserver<StreamData>) responses,
-                new StreamInputs(inbox));
+                new StreamInputs(inbox),
+                idleMillis);
         streams.put(stream.number(), stream);
         stream.start();
         return stream;
@@ -76,7 +77,7 @@ public final class ServedStreams {
 
     /** One sweep serves all streams, so that none needs a timer of its own. */
     public void closeIdle() {
-        streams.values().forEach(stream -> stream.closeIfIdle(idleMillis));
+        streams.values().forEach(ServedStream::closeIfIdle);
     }
 
     void refused(String code) {

@@ -3,13 +3,18 @@ package org.nonos.mesh.simulator.mesh;
 import java.util.HashMap;
 import java.util.Map;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.protocol.retry.DrainTime;
 import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.message.StreamCodec;
+import org.nonos.mesh.state.message.StreamMessage;
 
 /** Limits the number and the idle time of the streams that a node's state layer serves, as the state service does. */
 final class ServedStreamLimits {
 
     /** This is the default of {@code mesh.state.serve-idle-millis}. */
     private static final long IDLE_MILLIS = 30_000;
+
+    private static final int BUFFERED_ANSWERS = 16;
 
     private final SimulatedNode node;
     private final Map<Long, Long> lastRequestMillis = new HashMap<>();
@@ -25,10 +30,17 @@ final class ServedStreamLimits {
             return SimulatedStream.Listener.of(_ -> {});
         }
         lastRequestMillis.put(stream, node.clocks().steadyMillis());
+        DrainTime drain = new DrainTime(IDLE_MILLIS, BUFFERED_ANSWERS * StreamCodec.MAX_BYTES);
         SimulatedStream.Listener admitted = new SimulatedStream.Listener() {
             @Override
             public void message(byte[] message) {
                 lastRequestMillis.replace(stream, node.clocks().steadyMillis());
+                if (StreamCodec.decode(message)
+                        .asOptional()
+                        .filter(ServedStreamLimits::getsFullAnswer)
+                        .isPresent()) {
+                    drain.wrote(StreamCodec.MAX_BYTES, node.clocks().steadyMillis());
+                }
                 server.message(message);
             }
 
@@ -38,18 +50,24 @@ final class ServedStreamLimits {
                 server.ended(reason);
             }
         };
-        endWhenIdle(stream, admitted);
+        endWhenIdle(stream, drain, admitted);
         return admitted;
     }
 
-    private void endWhenIdle(long stream, SimulatedStream.Listener listener) {
+    private static boolean getsFullAnswer(StreamMessage request) {
+        return request instanceof StreamMessage.GetShard
+                || request instanceof StreamMessage.GetPadding
+                || request instanceof StreamMessage.GetIndex;
+    }
+
+    private void endWhenIdle(long stream, DrainTime drain, SimulatedStream.Listener listener) {
         Long lastMillis = lastRequestMillis.get(stream);
         if (lastMillis == null) {
             return;
         }
-        long leftMillis = lastMillis + IDLE_MILLIS - node.clocks().steadyMillis();
+        long leftMillis = drain.deadlineMillis(lastMillis) - node.clocks().steadyMillis();
         if (leftMillis > 0) {
-            node.after(1_000 * leftMillis, () -> endWhenIdle(stream, listener));
+            node.after(1_000 * leftMillis, () -> endWhenIdle(stream, drain, listener));
         } else {
             end(stream, EndReason.TIMEOUT);
             listener.ended("the stream was idle for too long");

@@ -102,7 +102,49 @@ final class ServiceCircuits {
             uses++;
             streams.add(stream);
             stream.whenOver(() -> remove(stream));
-            connect(stream);
+            if (circuit != null && key.service().equals(ZoneStream.SERVICE)) {
+                new Reuse(stream, circuit.handle()).begin();
+            } else {
+                connect(stream);
+            }
+        }
+
+        /** On a circuit that stands, a zone's stream waits for its confirmation, and moves to a new circuit if none comes. */
+        private final class Reuse implements SimulatedStream.Listener {
+            private final ServiceStream stream;
+            private final long handle;
+            private @Nullable SimulatedStream unconfirmed;
+
+            Reuse(ServiceStream stream, long handle) {
+                this.stream = stream;
+                this.handle = handle;
+            }
+
+            void begin() {
+                unconfirmed = node.program().plane().open(handle, key.service(), true, this);
+            }
+
+            @Override
+            public void connected() {
+                Optional.ofNullable(unconfirmed).ifPresent(stream::attach);
+                unconfirmed = null;
+            }
+
+            @Override
+            public void message(byte[] message) {
+                stream.message(message);
+            }
+
+            @Override
+            public void ended(String reason) {
+                if (unconfirmed != null && streams.contains(stream)) {
+                    retired = true;
+                    remove(stream);
+                    node.after(0, () -> open(key, stream));
+                } else {
+                    stream.ended(reason);
+                }
+            }
         }
 
         private void connect(ServiceStream stream) {
@@ -134,7 +176,9 @@ final class ServiceCircuits {
         }
 
         private void remove(ServiceStream stream) {
-            streams.remove(stream);
+            if (!streams.remove(stream)) {
+                return;
+            }
             retired |= stream.hasTimedOut();
             if (streams.isEmpty() && (circuit == null || retired)) {
                 release();

@@ -12,6 +12,7 @@ import org.nonos.mesh.gateway.forwarding.CellOutlet;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
+import org.nonos.mesh.gateway.forwarding.SlowLine;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.fee.FareCount;
@@ -38,6 +39,7 @@ final class SimulatedPlane {
     private final ArrayDeque<ForwardingInput> inbox = new ArrayDeque<>();
     private final CellOutlet outlet = new Outlet();
     private final SimulatedTicks ticks;
+    private long slowUntilMillis = Long.MIN_VALUE;
     private long streamNumbers;
     private boolean stepping;
 
@@ -101,6 +103,12 @@ final class SimulatedPlane {
         }
 
         @Override
+        public int maxCells(NodeId peer) {
+            SimulatedLink link = links.get(peer);
+            return link == null ? 0 : link.maxCells();
+        }
+
+        @Override
         public void send(NodeId peer, byte[][] cells, int count) {
             SimulatedLink link = links.get(peer);
             if (link != null) {
@@ -140,11 +148,17 @@ final class SimulatedPlane {
                 routing.accept(new RoutingInput.FareWithheld(handle, hop));
             case ForwardingEffect.CircuitDraining(long handle, int hop) ->
                 routing.accept(new RoutingInput.CircuitDraining(handle, hop));
+            case ForwardingEffect.LineSlow _ -> {
+                slowUntilMillis = process.clocks().steadyMillis() + SlowLine.HOLD_MILLIS;
+                routing.accept(new RoutingInput.LineSlow());
+                List.copyOf(streams.values()).forEach(SimulatedStream::lineSlow);
+            }
             case ForwardingEffect.Counted(FareCount count) -> trust.accept(count);
             case ForwardingEffect.ServeStream(long stream, String service) ->
                 streams.put(stream, new SimulatedStream(stream, this::tell, server.apply(stream, service)));
             case ForwardingEffect.StreamWritable(long stream, int pieces) ->
                 with(stream).ifPresent(it -> it.writable(pieces));
+            case ForwardingEffect.StreamConnected(long stream) -> with(stream).ifPresent(SimulatedStream::connected);
             case ForwardingEffect.StreamData(long stream, byte[] data) ->
                 with(stream).ifPresent(it -> it.data(data));
             case ForwardingEffect.StreamEnded(long stream, var reason, String detail) ->
@@ -153,7 +167,6 @@ final class SimulatedPlane {
             case ForwardingEffect.CloseLink(NodeId peer, LinkEnd reason) ->
                 Optional.ofNullable(links.get(peer)).ifPresent(link -> link.close(reason));
             case ForwardingEffect.CircuitReady _,
-                    ForwardingEffect.StreamConnected _,
                     ForwardingEffect.StreamDraining _,
                     ForwardingEffect.KeepQueueShort _,
                     ForwardingEffect.Penalise _,
@@ -167,10 +180,19 @@ final class SimulatedPlane {
 
     /** A stream to a service at the end of a circuit. */
     SimulatedStream open(long handle, String service, SimulatedStream.Listener listener) {
+        return open(handle, service, false, listener);
+    }
+
+    boolean isLineSlow() {
+        return process.clocks().steadyMillis() < slowUntilMillis;
+    }
+
+    /** @param replaceable whether the listener asks for another circuit if this one closes */
+    SimulatedStream open(long handle, String service, boolean replaceable, SimulatedStream.Listener listener) {
         long number = ++streamNumbers;
         SimulatedStream stream = new SimulatedStream(number, this::tell, listener);
         streams.put(number, stream);
-        tell(new ForwardingInput.OpenStream(number, handle, service));
+        tell(new ForwardingInput.OpenStream(number, handle, service, replaceable));
         return stream;
     }
 

@@ -31,6 +31,13 @@ final class SimulatedStream {
 
         void ended(String reason);
 
+        /** Says how much of the next message is there, after each cell. */
+        default void arrived(boolean finishedAny, int unfinishedBytes) {}
+
+        default void connected() {}
+
+        default void lineSlow() {}
+
         /** One to which the end does not matter. */
         static Listener of(Consumer<byte[]> messages) {
             return new Listener() {
@@ -92,7 +99,17 @@ final class SimulatedStream {
 
     void data(byte[] data) {
         plane.accept(new ForwardingInput.StreamTaken(number, 1));
-        framing.add(data).asOptional().orElseGet(() -> List.of(new byte[0])).forEach(listener::message);
+        List<byte[]> messages = framing.add(data).asOptional().orElseGet(() -> List.of(new byte[0]));
+        messages.forEach(listener::message);
+        listener.arrived(!messages.isEmpty(), framing.unfinishedBytes());
+    }
+
+    void connected() {
+        listener.connected();
+    }
+
+    void lineSlow() {
+        listener.lineSlow();
     }
 
     /** Ends once all that was to be sent is sent. */

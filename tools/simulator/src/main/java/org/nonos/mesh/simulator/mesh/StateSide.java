@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.circuit.TransferLeg;
@@ -45,6 +46,7 @@ import org.nonos.mesh.state.api.Timing;
 import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.Way;
 import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.message.ProgressReports;
 import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
@@ -65,6 +67,8 @@ final class StateSide {
         final long number;
         final NodeId peer;
         final List<byte[]> waiting = new ArrayList<>();
+        boolean isLeg;
+        int unanswered;
         long handle;
         List<NodeId> hops = List.of();
 
@@ -232,9 +236,11 @@ final class StateSide {
 
     private void acquire(List<Session> legs, Set<NodeId> avoid, FareOrder fare, Secrecy secrecy) {
         legs.forEach(leg -> sessions.put(leg.number, leg));
+        legs.forEach(leg -> leg.isLeg = true);
+        List<Session> waiting = new ArrayList<>(legs);
         program.routing(new RoutingInput.AcquireSet(
                 lent -> {
-                    acquired(new ArrayList<>(legs), lent);
+                    acquired(waiting, lent);
                     return true;
                 },
                 legs.stream().map(leg -> leg.peer).toList(),
@@ -243,7 +249,10 @@ final class StateSide {
                 fare,
                 CircuitPurpose.GENERAL,
                 "",
-                Optional.empty(),
+                Optional.of(early -> {
+                    early.asOptional().ifPresent(circuit -> acquired(circuit, waiting));
+                    return true;
+                }),
                 TransferLeg.NONE,
                 secrecy));
     }
@@ -276,9 +285,26 @@ final class StateSide {
         session.handle = circuit.handle();
         session.hops = circuit.path().hops();
         SimulatedStream stream = program.plane()
-                .open(circuit.handle(), Layer.STATE.id(), new SimulatedStream.Listener() {
+                .open(circuit.handle(), Layer.STATE.id(), session.isLeg, new SimulatedStream.Listener() {
+                    private final ProgressReports progress = new ProgressReports();
+
+                    @Override
+                    public void arrived(boolean finishedAny, int unfinishedBytes) {
+                        int bytes = progress.arrived(
+                                finishedAny, unfinishedBytes, process.clocks().steadyMillis());
+                        if (bytes > 0) {
+                            loop.tell(new StateInput.SessionProgress(session.number, bytes));
+                        }
+                    }
+
+                    @Override
+                    public void lineSlow() {
+                        loop.tell(new StateInput.SessionProgress(session.number, 0));
+                    }
+
                     @Override
                     public void message(byte[] message) {
+                        session.unanswered--;
                         loop.tell(new StateInput.SessionReply(session.number, message));
                     }
 
@@ -298,6 +324,7 @@ final class StateSide {
 
     /** Requests of the same moment share a cell, as they do in the service. */
     private void send(Session session, byte[] message) {
+        session.unanswered++;
         if (session.waiting.isEmpty()) {
             process.after(0, () -> flush(session));
         }
@@ -318,7 +345,10 @@ final class StateSide {
     private void finish(Session session) {
         flush(session);
         SimulatedStream stream = session.stream;
-        if (stream != null) {
+        if (stream != null && session.unanswered > 0) {
+            stream.end(EndReason.FAILED);
+            program.routing(new RoutingInput.Release(session.handle, CircuitOutcome.SPENT));
+        } else if (stream != null) {
             stream.finish();
         }
     }

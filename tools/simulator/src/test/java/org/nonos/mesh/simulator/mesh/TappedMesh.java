@@ -26,11 +26,16 @@ import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.RadiusRule;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.LentSet;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.routing.RoutingLimits;
 import org.nonos.mesh.simulation.VirtualTime;
+import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.Reply;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneEntry;
 import org.nonos.mesh.zone.ZoneLink;
@@ -130,6 +135,36 @@ final class TappedMesh implements Tap {
         time.passMillis(Attempts.DEADLINE_MILLIS);
         assertThat(results).as("results of %s", node).hasSize(1);
         return results.getFirst();
+    }
+
+    Bytes32 publish(SimulatedNode node, int bytes) {
+        byte[] content = new byte[bytes];
+        node.random().nextBytes(content);
+        List<Reply<CapsuleInfo>> answers = new ArrayList<>();
+        node.program().state().publish("capsule", content, answers::add);
+        time.passMillis(5_000);
+        return ((Reply.Given<CapsuleInfo>) answers.getFirst())
+                .answer()
+                .manifest()
+                .capsuleId();
+    }
+
+    /** Fetches a capsule publicly, and returns after how long it was whole, or the limit. */
+    long fetch(SimulatedNode node, Bytes32 capsule, long maxMillis) {
+        long fromMillis = time.nowMillis();
+        node.program().state().fetch(capsule, _ -> {});
+        while (!node.content().isWhole(capsule) && time.nowMillis() - fromMillis < maxMillis) {
+            time.passMillis(50);
+        }
+        return time.nowMillis() - fromMillis;
+    }
+
+    /** Returns the node's latest fetch. */
+    TransferInfo transfer(SimulatedNode node) {
+        List<TransferInfo> transfers = new ArrayList<>();
+        node.program().state().tell(new StateInput.AskTransfers(transfers::addAll));
+        time.passMillis(50);
+        return transfers.getFirst();
     }
 
     OwnedZone share(SimulatedNode owner, SimulatedNode mirror, int bytes) {

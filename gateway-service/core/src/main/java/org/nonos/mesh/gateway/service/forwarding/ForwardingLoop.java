@@ -301,6 +301,15 @@ public final class ForwardingLoop implements LinkListener, AutoCloseable {
         submit(new ForwardingInput.LinkWritable(link.peer()));
     }
 
+    @Override
+    public void trickles(Link link) {
+        submit(new ForwardingInput.LinkTrickles(link.peer()));
+    }
+
+    boolean isLineSlow() {
+        return handler.isLineSlow();
+    }
+
     /** Answers as {@link ForwardingCore#isRelaying} does, after all inputs that were submitted before. A closed loop never answers. */
     public CompletableFuture<Boolean> isRelaying(String service, long quietMillis) {
         return CompletableFuture.supplyAsync(() -> core.isRelaying(service, quietMillis), this::execute);

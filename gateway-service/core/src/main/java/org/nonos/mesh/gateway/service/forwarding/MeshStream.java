@@ -59,11 +59,16 @@ public final class MeshStream implements StreamSide, ByteStream {
 
     /** @param whenOver gets how it ended, once, when nothing more will happen on the stream; it must not block */
     static MeshStream open(
-            ForwardingLoop loop, long handle, String service, Carrier carrier, Consumer<EndReason> whenOver) {
+            ForwardingLoop loop,
+            long handle,
+            String service,
+            boolean replaceable,
+            Carrier carrier,
+            Consumer<EndReason> whenOver) {
         long number = loop.newStream();
         MeshStream stream = new MeshStream(number, loop, carrier, whenOver);
         loop.register(number, stream);
-        loop.submit(new ForwardingInput.OpenStream(number, handle, service));
+        loop.submit(new ForwardingInput.OpenStream(number, handle, service, replaceable));
         return stream;
     }
 

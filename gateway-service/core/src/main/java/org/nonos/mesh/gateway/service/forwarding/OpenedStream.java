@@ -84,7 +84,8 @@ public final class OpenedStream implements StreamObserver<StreamData>, StreamPip
             caller.onNext(StreamData.newBuilder()
                     .setOpened(StreamOpened.getDefaultInstance())
                     .build());
-            start(target.getService(), first, last);
+            // A layer that acquires its own circuits also replaces them.
+            start(target.getService(), true, first, last);
             return;
         }
         // The caller's own thread brings the messages, and must not wait for routing.
@@ -111,14 +112,14 @@ public final class OpenedStream implements StreamObserver<StreamData>, StreamPip
                     + (why == null ? e.getStatus().getCode().name() : why));
             return;
         }
-        start(target.getService(), first, last);
+        start(target.getService(), false, first, last);
     }
 
-    private void start(String service, ByteString first, boolean last) {
+    private void start(String service, boolean replaceable, ByteString first, boolean last) {
         long stream = loop.newStream();
         StreamPipe made = new StreamPipe(stream, loop, this);
         loop.register(stream, made);
-        loop.submit(new ForwardingInput.OpenStream(stream, handle, service));
+        loop.submit(new ForwardingInput.OpenStream(stream, handle, service, replaceable));
         // The end of the caller's messages must not overtake the first one.
         synchronized (this) {
             pipe = made;
@@ -172,6 +173,14 @@ public final class OpenedStream implements StreamObserver<StreamData>, StreamPip
     @Override
     public void requestNext() {
         caller.request(1);
+    }
+
+    /** A message without any content tells the layer. */
+    @Override
+    public void lineSlow() {
+        if (!cancelled) {
+            caller.onNext(StreamData.getDefaultInstance());
+        }
     }
 
     @Override

@@ -2,9 +2,11 @@ package org.nonos.mesh.gateway.service.forwarding;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
+import org.nonos.mesh.gateway.forwarding.SlowLine;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop.Outside;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.kit.loop.EffectHandler;
@@ -21,6 +23,7 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
     private final Consumer<String> refusals;
     private final Consumer<ForwardingInput> plane;
     private final Map<Long, StreamSide> streams = new ConcurrentHashMap<>();
+    private volatile long slowUntilNanos = System.nanoTime();
 
     /** @param plane takes inputs for later; it must not step the plane at once */
     PlaneEffects(PlaneLinks links, Outside outside, Consumer<String> refusals, Consumer<ForwardingInput> plane) {
@@ -38,6 +41,11 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
     /** From any thread. */
     void unregister(long stream) {
         streams.remove(stream);
+    }
+
+    /** From any thread. */
+    boolean isLineSlow() {
+        return System.nanoTime() - slowUntilNanos < 0;
     }
 
     @Override
@@ -83,6 +91,11 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
             case ForwardingEffect.Counted(FareCount count) -> outside.toTrust(count);
             case ForwardingEffect.FareWithheld withheld -> outside.toRouting(withheld);
             case ForwardingEffect.CircuitDraining draining -> outside.toRouting(draining);
+            case ForwardingEffect.LineSlow slow -> {
+                slowUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SlowLine.HOLD_MILLIS);
+                outside.toRouting(slow);
+                streams.values().forEach(StreamSide::lineSlow);
+            }
             case ForwardingEffect.AnchorClosed closed -> outside.toRouting(closed);
             case ForwardingEffect.LinkWanted wanted -> outside.toRouting(wanted);
             case ForwardingEffect.RecordWanted wanted -> outside.toRouting(wanted);

@@ -42,6 +42,12 @@ final class PlaneLinks implements CellOutlet {
     }
 
     @Override
+    public int maxCells(NodeId peer) {
+        Link link = byPeer.get(peer);
+        return link == null ? 0 : link.maxCells();
+    }
+
+    @Override
     public void send(NodeId peer, byte[][] cells, int count) {
         Link link = byPeer.get(peer);
         if (link != null) {

@@ -148,6 +148,7 @@ public final class RoutingHandler {
             case ForwardingEffect.CircuitDraining(long handle, int hop) ->
                 down.setDraining(CircuitDraining.newBuilder().setHandle(handle).setHop(hop))
                         .build();
+            case ForwardingEffect.LineSlow() -> down.setLineSlow(true).build();
             case ForwardingEffect.LinkWanted(NodeId peer) ->
                 down.setLinkWanted(ByteString.copyFrom(peer.toArray())).build();
             case ForwardingEffect.RecordWanted(NodeId peer) ->

@@ -138,11 +138,18 @@ public final class SharedCircuits {
             Share share = take(key, attempt == 0 ? 0 : lastBefore);
             try {
                 Circuit circuit = circuit(share, key, avoid, deadlineNanos);
+                boolean awaited = !isFirstUse(share);
+                boolean replaceable = awaited && attempt == 0;
                 MeshStream stream = MeshStream.open(
-                        loop, circuit.handle(), service, circuit.carrier(), reason -> giveBack(share, reason));
+                        loop,
+                        circuit.handle(),
+                        service,
+                        replaceable,
+                        circuit.carrier(),
+                        reason -> giveBack(share, reason));
                 stream.onSilence(() -> markSilent(share));
                 try {
-                    if (!isFirstUse(share)) {
+                    if (awaited) {
                         stream.awaitConnected(deadlineNanos);
                     }
                     return stream;
@@ -182,6 +189,11 @@ public final class SharedCircuits {
         boolean first = !share.used && share.key.purpose() != CircuitPurpose.GENERAL;
         share.used = true;
         return first;
+    }
+
+    /** Returns whether answers may at present be waiting behind other bytes on a slow line. */
+    public boolean isLineSlow() {
+        return loop.isLineSlow();
     }
 
     public SharedCircuitLimits limits() {

@@ -49,6 +49,9 @@ final class StreamPipe implements StreamSide {
         /** The circuit's end sends no more; failure is empty for an ordinary end. */
         void heardEnd(String failure);
 
+        /** Says that the far end's bytes may be queued on a slow line. */
+        default void lineSlow() {}
+
         /** Nothing more will happen. */
         void over(String failure);
     }
@@ -135,6 +138,13 @@ final class StreamPipe implements StreamSide {
         if (toLocal.size() == 1) {
             // Behind the cells that came with this one: each local message wakes a thread.
             loop.execute(this::pumpIn);
+        }
+    }
+
+    @Override
+    public void lineSlow() {
+        if (!over && heardEnd == null && local.observer().isReady()) {
+            local.lineSlow();
         }
     }
 

@@ -15,5 +15,8 @@ public interface StreamSide {
     /** Says that the stream's circuit will end within seconds. A side that cannot move goes on until then. */
     default void draining() {}
 
+    /** Says that what the stream waits for may be queued on a slow line. */
+    default void lineSlow() {}
+
     void ended(EndReason reason, String detail);
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.link.ReadTurns;
+import org.nonos.mesh.gateway.link.TrickleDetector;
 
 /**
  * Tells the kernel to report a link's socket only when {@link ReadTurns} finds a read worthwhile. The handler holds no
@@ -20,6 +21,7 @@ final class BatchedReads extends ChannelInboundHandlerAdapter {
     private static final int READ_BYTES = 64 * 1024;
 
     private final ReadTurns turns = new ReadTurns();
+    private final TrickleDetector trickles = new TrickleDetector();
     private @Nullable Future<?> turn;
     private int threshold = 1;
 
@@ -33,6 +35,9 @@ final class BatchedReads extends ChannelInboundHandlerAdapter {
         if (message instanceof ByteBuf bytes) {
             int start = bytes.readerIndex();
             turns.read(offset -> bytes.getUnsignedByte(start + offset), bytes.readableBytes(), nowMicros());
+            if (trickles.read(bytes.readableBytes(), turns.isWithinRecord(), nowMicros() / 1_000)) {
+                context.fireUserEventTriggered(Trickle.READS);
+            }
         }
         context.fireChannelRead(message);
     }

@@ -30,13 +30,26 @@ final class CongestionControl {
             return;
         }
         if (bursts.written(bytes, moreQueued, nowMillis)) {
-            lacksBbr = !NativeSockets.restartBbr(channel);
-            NativeSockets.sample(channel).ifPresent(overflows::reset);
+            restart();
         } else if (overflows.written(bytes)) {
             NativeSockets.sample(channel)
                     .filter(sample -> overflows.sampled(sample, nowMillis))
                     .ifPresent(_ -> followOverflow());
         }
+    }
+
+    /** Is called for as long as the link holds cells back, and returns whether the algorithm has been restarted for them. */
+    boolean heldBack(long nowMillis) {
+        boolean due = started && !lacksBbr && bursts.heldBack(nowMillis);
+        if (due) {
+            restart();
+        }
+        return due;
+    }
+
+    private void restart() {
+        lacksBbr = !NativeSockets.restartBbr(channel);
+        NativeSockets.sample(channel).ifPresent(overflows::reset);
     }
 
     private void followOverflow() {

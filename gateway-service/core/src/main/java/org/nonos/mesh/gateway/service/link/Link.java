@@ -52,6 +52,11 @@ public interface Link {
     /** False while many cells wait for the socket; {@code LinkListener.writable} says when that is over. */
     boolean wantsCells();
 
+    /** Returns how many cells the next {@link #sendCells} should have at most. */
+    default int maxCells() {
+        return Integer.MAX_VALUE;
+    }
+
     /** From now on few cells wait between the forwarding plane and the wire, where the plane cannot order them. */
     default void keepQueueShort() {}
 

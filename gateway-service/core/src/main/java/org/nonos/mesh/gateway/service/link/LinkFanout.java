@@ -45,6 +45,11 @@ public final class LinkFanout implements LinkListener {
     }
 
     @Override
+    public void trickles(Link link) {
+        listeners.forEach(l -> l.trickles(link));
+    }
+
+    @Override
     public void dialFailed(NodeId peer, LinkEnd reason) {
         listeners.forEach(l -> l.dialFailed(peer, reason));
     }

@@ -75,6 +75,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     private Consumer<Frame> expected = _ -> {};
 
     private long heardAtMillis;
+    private long pongDueMillis = Long.MIN_VALUE;
     private boolean referral;
     private boolean losesLargePackets;
 
@@ -123,7 +124,23 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
                 refuse(context, handshakeRefusal(completion.cause()));
             }
         }
+        if (event instanceof Trickle trickle && stage == Stage.UP && link != null) {
+            trickled(link, trickle);
+        }
         context.fireUserEventTriggered(event);
+    }
+
+    /** The peer's ping may be waiting behind the bytes that it sends, so the peer gets an answer without it. */
+    private void trickled(NettyLink standing, Trickle trickle) {
+        node.listener().trickles(standing);
+        if (trickle == Trickle.READS) {
+            heardAtMillis = node.now();
+            node.probes().lineWasSlow(heardAtMillis);
+            if (heardAtMillis >= pongDueMillis) {
+                pongDueMillis = heardAtMillis + limits.pingIntervalMillis();
+                standing.send(gatewayFrame(LinkMessage.PONG, new byte[Long.BYTES]));
+            }
+        }
     }
 
     private void secured(ChannelHandlerContext context) {

@@ -26,6 +26,9 @@ public interface LinkListener {
     /** The link takes cells again. */
     default void writable(Link link) {}
 
+    /** Says, at most once a second, that the link's bytes pass a slow line. */
+    default void trickles(Link link) {}
+
     default void dialFailed(NodeId peer, LinkEnd reason) {}
 
     /** The payload of the gateway's own frame about operator events. */

@@ -168,6 +168,7 @@ final class LinkSockets {
                 .addLast(meter)
                 .addLast(new BatchedReads())
                 .addLast(secure)
+                .addLast(new PacedWrites(secure, node::now))
                 .addLast(new FrameDecoder(Hello.MAX_BYTES, node.arena()))
                 .addLast(handler);
     }

@@ -19,6 +19,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.unix.IntegerUnixChannelOption;
 import io.netty.channel.unix.RawUnixChannelOption;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.NetworkChannel;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.nonos.mesh.gateway.link.OverflowDetector;
+import org.nonos.mesh.gateway.link.SendRoom;
 import org.nonos.mesh.platform.net.PortSharing;
 
 /**
@@ -45,6 +47,15 @@ public final class NativeSockets {
 
     private static final ChannelOption<ByteBuffer> CONGESTION_CONTROL =
             new RawUnixChannelOption("TCP_CONGESTION", 6, 13, ALGORITHM_NAME_BYTES);
+
+    /** Netty's own view of {@code struct tcp_info} ends before the fields that Linux 4.6 has added. */
+    private static final ChannelOption<ByteBuffer> TCP_INFO =
+            new RawUnixChannelOption("TCP_INFO_WITH_UNSENT", 6, 11, 148);
+
+    private static final int SEGMENT_BYTES_AT = 16;
+    private static final int WINDOW_SEGMENTS_AT = 80;
+    private static final int PACING_RATE_AT = 104;
+    private static final int UNSENT_BYTES_AT = 144;
 
     private NativeSockets() {}
 
@@ -79,6 +90,23 @@ public final class NativeSockets {
         try {
             EpollTcpInfo info = socket.tcpInfo();
             return Optional.of(new OverflowDetector.Sample(info.rtt(), info.totalRetrans(), info.sndMss()));
+        } catch (ChannelException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns what the socket holds and how fast it sends, or nothing if the kernel does not say. */
+    static Optional<SendRoom> sendRoom(Channel channel) {
+        if (!(channel instanceof EpollSocketChannel socket && socket.isActive())) {
+            return Optional.empty();
+        }
+        try {
+            ByteBuffer info = socket.config().getOption(TCP_INFO).clear().order(ByteOrder.nativeOrder());
+            long rate = info.getLong(PACING_RATE_AT);
+            return Optional.of(new SendRoom(
+                    Integer.toUnsignedLong(info.getInt(UNSENT_BYTES_AT)),
+                    (long) info.getInt(SEGMENT_BYTES_AT) * info.getInt(WINDOW_SEGMENTS_AT),
+                    rate <= 0 ? Long.MAX_VALUE : rate));
         } catch (ChannelException e) {
             return Optional.empty();
         }

@@ -68,6 +68,7 @@ final class NettyLink implements Link {
     private final LinkNode node;
     private final KeepAlive keepAlive;
     private final RateProbe probe = new RateProbe();
+    private final SocketRoom room;
     private final CongestionControl congestion;
     private final GatewayLimits limits;
     private final Channel channel;
@@ -129,6 +130,8 @@ final class NettyLink implements Link {
         this.clock = new PeerClock(node);
         this.sinceMillis = nowMillis;
         this.congestion = new CongestionControl(channel, nowMillis);
+        this.room = new SocketRoom(
+                channel, congestion, node::now, () -> node.listener().writable(this));
         this.carrier = opening.carrier();
         this.silenceMillis =
                 Math.max(limits.idleTimeoutMillis(), carrier.isPresent() ? CarrierBudget.SILENCE_MILLIS : 0);
@@ -286,7 +289,12 @@ final class NettyLink implements Link {
     }
 
     private boolean hasRoomForCells() {
-        return queuedCells.get() < (shortQueue ? 1 : CELL_BYTES_HIGH);
+        return queuedCells.get() < (shortQueue ? 1 : CELL_BYTES_HIGH) && maxCells() > 0;
+    }
+
+    @Override
+    public int maxCells() {
+        return shortQueue ? room.cells() : Integer.MAX_VALUE;
     }
 
     @Override
@@ -305,6 +313,9 @@ final class NettyLink implements Link {
                 congestion.written(size, queued.get() > 0, now);
             }
             if (cells) {
+                if (shortQueue) {
+                    room.written();
+                }
                 long left = queuedCells.addAndGet(-size);
                 if (left <= (shortQueue ? 0 : CELL_BYTES_LOW) && awaitsRoom.compareAndSet(true, false)) {
                     node.listener().writable(this);
@@ -487,7 +498,8 @@ final class NettyLink implements Link {
         KeepAlive.Due due = keepAlive.look(reads, used, reads ? heardAtMillis.getAsLong() : now, now);
         used = false;
         boolean silent = due == KeepAlive.Due.CLOSE;
-        boolean stuck = queued.get() > 0 && now - writtenAtMillis.get() > silenceMillis;
+        // A socket takes bytes in steps of up to 64 KiB, and one of four links on 64 kbit/s needs 33 s for a step.
+        boolean stuck = queued.get() > 0 && now - writtenAtMillis.get() > silenceMillis * (leavesMachine() ? 4 : 1);
         if (silent || stuck) {
             LinkEnd why = silent ? LinkEnd.IDLE_TIMEOUT : LinkEnd.SLOW_PEER;
             node.refused(why.code());

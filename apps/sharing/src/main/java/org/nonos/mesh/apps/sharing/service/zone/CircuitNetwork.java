@@ -87,7 +87,7 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
     }
 
     BytePipe pipe(ByteStream stream) {
-        return new TimedPipe(new FramedStream(stream), timer);
+        return new TimedPipe(new FramedStream(stream), timer, circuits::isLineSlow);
     }
 
     @Override
@@ -193,6 +193,11 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
     @Override
     public void release(Isolation isolation) {
         circuits.retire(isolation.token());
+    }
+
+    @Override
+    public boolean isLineSlow() {
+        return circuits.isLineSlow();
     }
 
     @Override

@@ -105,6 +105,9 @@ public final class ChunkFetcher {
     private Optional<FetchEffect.Exchange> tell(FetchInput input) {
         List<FetchEffect> effects = new ArrayList<>();
         synchronized (core) {
+            if (network.isLineSlow()) {
+                core.step(new FetchInput.LineSlow(), context.steadyMillis(), effects::add);
+            }
             core.step(input, context.steadyMillis(), effects::add);
         }
         Optional<FetchEffect.Exchange> next = Optional.empty();

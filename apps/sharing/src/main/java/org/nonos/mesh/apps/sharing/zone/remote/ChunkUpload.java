@@ -20,8 +20,11 @@ import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
 
 /** Sends chunks to a mirror over one or several legs, each on a thread of its own. {@link UploadSchedule} decides. */
 final class ChunkUpload {
-    /** 16 kB/s: a mirror cannot hold an upload up for longer by answering slowly. */
-    private static final long MAX_MILLIS_PER_CHUNK = 4 * Intervals.SECOND;
+    /** 4 kB/s: a mirror cannot hold an upload up for longer by answering slowly. */
+    private static final long MAX_MILLIS_PER_CHUNK = 16 * Intervals.SECOND;
+
+    /** At 64 kbit/s, three legs need almost two minutes for the four chunks that a mirror confirms together. */
+    private static final long FIRST_MILLIS = 3 * Intervals.MINUTE;
 
     /** Opens the leg of that number. */
     @FunctionalInterface
@@ -67,7 +70,7 @@ final class ChunkUpload {
         this.legs = legs;
         this.schedule = new UploadSchedule(chunks.size(), legs);
         this.outcome = context.executor().newMailbox();
-        this.deadlineMillis = context.steadyMillis() + Intervals.MINUTE;
+        this.deadlineMillis = context.steadyMillis() + FIRST_MILLIS;
     }
 
     /**

@@ -29,6 +29,12 @@ final class FetchCore {
 
     private static final long IDLE_MILLIS = 5 * Intervals.SECOND;
     private static final long TIMEOUT_MILLIS = Intervals.MINUTE;
+    /** On a slow line, a silence lasts this much longer before it counts, because chunks wait behind each other. */
+    private static final long SLOW_LINE_MILLIS = 2 * Intervals.MINUTE;
+
+    /** A leg that has brought a chunk within this time is not on a slow line, whatever other paths of the node do. */
+    private static final long FAST_CHUNK_MILLIS = 3 * Intervals.SECOND;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     private static final class Leg {
@@ -58,6 +64,7 @@ final class FetchCore {
     private final SequencedMap<ChunkRequest, Long> awaitedSinceMillis = new LinkedHashMap<>();
     private long nextLeg;
     private long receivedAtMillis = Long.MIN_VALUE;
+    private long slowAtMillis = Long.MIN_VALUE;
     private long wakeAtMillis = NEVER;
 
     FetchCore(HolderRanking holders) {
@@ -100,6 +107,13 @@ final class FetchCore {
             case FetchInput.Ready(long leg) -> refill(leg(leg), now, out);
             case FetchInput.Received(long leg, PackChunk chunk) -> received(leg(leg), chunk, now, out);
             case FetchInput.Lost(long leg, boolean lied) -> lost(leg(leg), lied, now);
+            case FetchInput.LineSlow() -> {
+                if (legs.values().stream().noneMatch(it -> it.pace.deliversWithin(FAST_CHUNK_MILLIS))) {
+                    slowAtMillis = now;
+                    wanted.lineWasSlow(now, SLOW_LINE_MILLIS);
+                }
+                return false;
+            }
             case FetchInput.Tick(long dueMillis) -> {
                 if (dueMillis != wakeAtMillis) {
                     return false;
@@ -201,7 +215,9 @@ final class FetchCore {
     }
 
     private long stalledMillis(long now) {
-        return now - Math.max(receivedAtMillis, awaitedSinceMillis.firstEntry().getValue());
+        long sinceMillis =
+                Math.max(receivedAtMillis, awaitedSinceMillis.firstEntry().getValue());
+        return now - Math.clamp(slowAtMillis, sinceMillis, sinceMillis + SLOW_LINE_MILLIS);
     }
 
     private long idleDueMillis(long now) {

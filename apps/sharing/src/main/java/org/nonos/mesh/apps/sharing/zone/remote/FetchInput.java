@@ -21,5 +21,8 @@ sealed interface FetchInput {
     /** A leg has ended: by a false chunk if its holder has lied, otherwise by a refusal or a broken stream. */
     record Lost(long leg, boolean lied) implements FetchInput {}
 
+    /** The node's line is slow, and bytes are trickling in. This comes before another input. */
+    record LineSlow() implements FetchInput {}
+
     record Tick(long dueMillis) implements FetchInput {}
 }

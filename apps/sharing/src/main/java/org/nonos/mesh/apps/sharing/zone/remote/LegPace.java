@@ -5,7 +5,7 @@ import org.nonos.mesh.apps.sharing.zone.Intervals;
 /** How fast a leg of a fetch delivers, and from when it therefore considers another leg late. Not thread-safe. */
 final class LegPace {
     /** No younger request is repeated, and no longer silence is tolerated. */
-    private static final long LATE_MILLIS = 2 * Intervals.SECOND;
+    static final long LATE_MILLIS = 2 * Intervals.SECOND;
 
     /** A silence counts as a stall when it lasts this many of the idle leg's mean gaps between chunks. */
     private static final int STALL_GAPS = 4;
@@ -22,6 +22,15 @@ final class LegPace {
         gapMillis = gapMillis == 0 ? silentMillis : gapMillis + SMOOTHING * (silentMillis - gapMillis);
         answerMillis = nowMillis - askedAtMillis;
         deliveredAtMillis = nowMillis;
+    }
+
+    /** Returns whether the leg has delivered, with a mean gap below this time. */
+    boolean deliversWithin(long millis) {
+        return deliveredAtMillis != Long.MIN_VALUE && gapMillis < millis;
+    }
+
+    long deliveredAtMillis() {
+        return deliveredAtMillis;
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.Mailbox;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
@@ -14,6 +15,9 @@ import org.nonos.mesh.protocol.identity.NodeId;
 
 /** One request to several nodes at once, always over circuits. What is unanswered when the caller stops waiting goes on by itself. */
 final class ParallelRequest {
+
+    /** While the line is slow, a wait lasts up to this many times as long. */
+    private static final int SLOW_LINE_FACTOR = 4;
 
     record Outcome(NodeId node, Optional<ZoneReply> reply) {}
 
@@ -67,8 +71,12 @@ final class ParallelRequest {
         if (awaited.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Outcome> next =
-                outcomes.take(Math.min(endMillis, startMillis + timeoutMillis) - context.steadyMillis());
+        long dueMillis = Math.min(endMillis, startMillis + timeoutMillis);
+        long latestMillis = startMillis + SLOW_LINE_FACTOR * (dueMillis - startMillis);
+        Optional<Outcome> next = outcomes.take(dueMillis - context.steadyMillis());
+        while (next.isEmpty() && network.isLineSlow() && context.steadyMillis() < latestMillis) {
+            next = outcomes.take(Math.min(Intervals.SECOND, latestMillis - context.steadyMillis()));
+        }
         next.ifPresent(it -> awaited.remove(it.node()));
         return next;
     }

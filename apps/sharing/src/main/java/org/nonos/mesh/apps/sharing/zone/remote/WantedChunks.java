@@ -16,6 +16,7 @@ final class WantedChunks {
         private int legs;
         private @Nullable LegPace lastAsked;
         private long askedAtMillis;
+        private long queuedUntilMillis;
 
         private Wanted(ChunkId id) {
             this.id = id;
@@ -30,7 +31,9 @@ final class WantedChunks {
         }
 
         private long dueMillis(LegPace idle) {
-            return legs == 0 || lastAsked == null ? Long.MIN_VALUE : idle.lateAtMillis(lastAsked, askedAtMillis);
+            return legs == 0 || lastAsked == null
+                    ? Long.MIN_VALUE
+                    : Math.max(queuedUntilMillis, idle.lateAtMillis(lastAsked, askedAtMillis));
         }
     }
 
@@ -69,8 +72,20 @@ final class WantedChunks {
             chunk.legs++;
             chunk.lastAsked = leg;
             chunk.askedAtMillis = nowMillis;
+            chunk.queuedUntilMillis = nowMillis;
         }
         return batch;
+    }
+
+    /** A second request would share the slow line with the first, so none is late unless its leg has been silent for the given time. */
+    void lineWasSlow(long nowMillis, long maxSilenceMillis) {
+        for (Wanted chunk : chunks.values()) {
+            if (chunk.lastAsked != null) {
+                long silentSinceMillis = Math.max(chunk.askedAtMillis, chunk.lastAsked.deliveredAtMillis());
+                chunk.queuedUntilMillis =
+                        Math.min(nowMillis + LegPace.LATE_MILLIS, silentSinceMillis + maxSilenceMillis);
+            }
+        }
     }
 
     /** Returns the requests that the chunk's arrival ends. */

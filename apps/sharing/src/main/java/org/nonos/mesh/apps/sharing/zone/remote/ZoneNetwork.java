@@ -44,6 +44,11 @@ public interface ZoneNetwork {
         return false;
     }
 
+    /** Returns whether answers may at present be waiting behind other bytes on a slow line. */
+    default boolean isLineSlow() {
+        return false;
+    }
+
     /** Whether all links run over an overlay. */
     default boolean isHidden() {
         return false;

@@ -1,0 +1,118 @@
+package org.nonos.mesh.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.nonos.mesh.routing.MiniMesh.asker;
+import static org.nonos.mesh.routing.MiniMesh.id;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.nonos.mesh.onion.circuit.CircuitEnd;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.onion.circuit.TransferLeg;
+import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.Secrecy;
+
+/** Node 0 of four asks for node 1, so every full path passes nodes 2 and 3. */
+class DetoursTest {
+
+    private final MiniMesh mesh = new MiniMesh(4, 3);
+
+    private void ask(long request, Secrecy secrecy) {
+        mesh.give(
+                0,
+                new RoutingInput.AcquireSet(
+                        asker(request),
+                        List.of(id(1)),
+                        1,
+                        Set.of(),
+                        FareOrder.USUAL,
+                        CircuitPurpose.MIRROR,
+                        "",
+                        Optional.empty(),
+                        TransferLeg.NONE,
+                        secrecy));
+    }
+
+    private List<List<NodeId>> paths() {
+        return mesh.lentSets(0).stream()
+                .map(set -> set.legs().getFirst().path().hops())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 3", "3, 2"})
+    void namedWorkGoesAroundAFrozenRelayAfterASecond(int frozen, int other) {
+        mesh.kill(frozen);
+        ask(1, Secrecy.NAMED);
+        mesh.pass(900);
+        assertThat(paths()).isEmpty();
+
+        mesh.pass(400);
+        assertThat(paths()).containsExactly(List.of(id(other), id(1)));
+        assertThat(mesh.effects(0, RoutingEffect.Observe.class)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ANONYMOUS, false, 0", "HIDDEN, false, 0", "HIDDEN, true, 0", "ANONYMOUS, true, 1"})
+    void secretWorkDoesSoOnlyWhereTheRuleAllows(Secrecy secrecy, boolean closed, int circuits) {
+        mesh.give(0, new RoutingInput.MeshClosed(closed));
+        mesh.kill(2);
+        ask(1, secrecy);
+        mesh.pass(30_000);
+
+        assertThat(paths()).hasSize(circuits);
+    }
+
+    @Test
+    void aRelayWithoutItsRoutingLayerIsLeftOutAtOnce() {
+        mesh.kill(2);
+        ask(1, Secrecy.NAMED);
+        long handle =
+                mesh.effects(0, RoutingEffect.CreateOrigin.class).getLast().handle();
+        int answered = mesh.effects(0, RoutingEffect.InstallHop.class).size();
+
+        mesh.give(
+                0,
+                new RoutingInput.CircuitClosed(
+                        handle,
+                        answered == 0 ? CircuitEnd.DESTROYED_SHUTTING_DOWN : CircuitEnd.EXTEND_FAILED_SHUTTING_DOWN,
+                        answered));
+
+        assertThat(paths()).containsExactly(List.of(id(3), id(1)));
+    }
+
+    @Test
+    void aSlowLineShortensNoPathAndEndsNoBuild() {
+        mesh.kill(2);
+        ask(1, Secrecy.NAMED);
+        for (int second = 0; second < 15; second++) {
+            mesh.give(0, new RoutingInput.LineSlow());
+            mesh.pass(1_000);
+        }
+
+        assertThat(paths()).isEmpty();
+        assertThat(mesh.refusals(0)).isEmpty();
+        assertThat(mesh.effects(0, RoutingEffect.BuildFailed.class)).isEmpty();
+    }
+
+    @Test
+    void aDetourGivesWayOnceTheRelayAnswersAgain() {
+        mesh.kill(2);
+        ask(1, Secrecy.NAMED);
+        mesh.pass(12_000);
+        long detour = mesh.lentSets(0).getFirst().legs().getFirst().handle();
+        assertThat(mesh.destroyed()).doesNotContain(detour);
+
+        mesh.restart(2);
+        ask(2, Secrecy.NAMED);
+        mesh.pass(11_000);
+
+        assertThat(paths().getLast()).hasSize(3);
+        assertThat(mesh.destroyed()).contains(detour);
+    }
+}
