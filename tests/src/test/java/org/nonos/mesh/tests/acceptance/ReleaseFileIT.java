@@ -24,12 +24,14 @@ import org.nonos.mesh.admin.rollout.RolloutApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.MeshCtl;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.protocol.air.ObjectHead;
 import org.nonos.mesh.protocol.realm.RealmKeys;
 
 /** Node 1 publishes. The other nodes are a site that is off while it does, and node 1 is off when they return. */
 class ReleaseFileIT {
 
     private static final String APP = "stable.app";
+    private static final Path PROVED = Path.of("../examples/proof/sample");
 
     @TempDir
     Path work;
@@ -171,6 +173,64 @@ class ReleaseFileIT {
         assertThat(node.client().sendIfFound(CapsuleApi.show(capsule))).isEmpty();
         // An older file is still taken, so the node has not learned the head either.
         node.mesh("receive", at("first")).done();
+    }
+
+    @Test
+    void aLoneNodeInstallsUnderItsRequirementAndKeepsAHiddenFollowHidden() throws IOException {
+        try (TestMesh mesh = TestMesh.of(2).stopped()) {
+            TestNode publisher = mesh.node(1);
+            TestNode device = mesh.node(2);
+            publisher.restart();
+            Path key = PROVED.resolve("verification_key.json");
+            String proof = offline("proof", "id", key, "--hash-inputs", "1,2");
+            publish(
+                    publisher,
+                    PROVED.resolve("payload.txt"),
+                    "--public",
+                    "--proof",
+                    PROVED.resolve("proof.json"),
+                    "--key",
+                    key,
+                    "--inputs",
+                    PROVED.resolve("public.json"),
+                    "--hash-inputs",
+                    "1,2");
+            write(publisher, "proved");
+            publish(publisher, Files.writeString(at("payload.txt"), "unproved"), "--public");
+            String unproved = write(publisher, "unproved");
+            String link = link(publisher);
+            String large = TestMesh.publishCapsule(publisher, noise(ObjectHead.MAX_LENGTH + 1), "large")
+                    .capsule()
+                    .capsuleId();
+            assertThat(publisher
+                            .mesh("broadcast", large, "--to", at("large"), "--extra", 5)
+                            .refused())
+                    .contains("8 MiB");
+            assertThat(publisher.mesh("broadcast", large, "--to", at("large")).done())
+                    .contains("anybody who gets");
+            assertThat(publisher
+                            .mesh("broadcast", "canary.app", "--to", at("none"))
+                            .refused())
+                    .contains("names no capsule");
+            assertThat(at("none")).doesNotExist();
+            publisher.stop();
+
+            device.restart("--mesh.gateway.follows=start " + APP + " link=" + link + " require=" + proof);
+            device.mesh("name", "add", "app", link).done();
+            device.mesh("receive", at("proved")).done();
+            Object[] follow = {"follow", APP, "-o", at("report"), "--once", "--require", proof};
+            device.mesh(follow).done();
+
+            assertThat(device.mesh("receive", at("unproved")).done()).contains("does not offer", "--listed");
+            assertThat(device.client().send(CapsuleApi.show(unproved))).matches(it -> it.held() && !it.offered());
+            assertThat(device.mesh(follow).status()).isEqualTo(ExitCode.UNPROVEN);
+            device.mesh("receive", at("unproved"), "--listed").done();
+            assertThat(device.client().send(CapsuleApi.show(unproved)).offered())
+                    .isTrue();
+
+            device.mesh("receive", at("large")).done();
+            assertThat(device.client().send(CapsuleApi.show(large)).owners()).containsExactly("operator");
+        }
     }
 
     private Path at(String name) {
