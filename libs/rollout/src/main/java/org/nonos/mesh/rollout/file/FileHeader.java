@@ -98,7 +98,7 @@ public record FileHeader(Audience audience, long bodyBytes, Bytes32 salt, List<b
         if (audience >= Audience.values().length || bodyBytes < 1 || bodyBytes > MAX_BODY_BYTES) {
             return FileRefusals.altered();
         }
-        FileHeader header = new FileHeader(Audience.values()[audience], bodyBytes, salt, slots);
+        FileHeader header = new FileHeader(List.of(Audience.values()).get(audience), bodyBytes, salt, slots);
         return header.checksum().equals(in.bytes32()) ? Decoded.ok(header) : FileRefusals.altered();
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.nonos.mesh.apps.releases.signal.SignalInbox;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
@@ -33,6 +34,9 @@ public final class CarrierAnnouncer {
 
     /** Lookups take a carrier from its signal, so the next signal must come within the life of the last. */
     private static final long LIFE_MILLIS = 100 * Intervals.MINUTE;
+
+    /** Gossip drops a record that it has seen, so successive rounds use this many different lives, which are a minute apart. */
+    private static final int LIVES = 16;
 
     private static final long REPEAT_MILLIS = 80 * Intervals.MINUTE;
 
@@ -67,6 +71,7 @@ public final class CarrierAnnouncer {
     private final Neighbours neighbours;
     private final ProofCycles cycles;
     private final Map<Bytes32, Progress> zones = new ConcurrentHashMap<>();
+    private final AtomicLong rounds = new AtomicLong();
 
     public CarrierAnnouncer(
             ZoneContext context,
@@ -143,8 +148,14 @@ public final class CarrierAnnouncer {
                         .isEmpty();
     }
 
+    /** Offers are in no tree, so a neighbour that was off needs them again too. */
     private boolean signal(ZoneHead head) {
-        long untilCycle = cycles.cycleAt(context.nowMillis() + LIFE_MILLIS);
+        long nowMillis = context.nowMillis();
+        long untilCycle = cycles.cycleAt(
+                nowMillis + LIFE_MILLIS + Math.floorMod(rounds.getAndIncrement(), LIVES) * Intervals.MINUTE);
+        labels.offeredNames(head.zone().hash())
+                .forEach(it ->
+                        neighbours.gossip(Holder.sign(it, cycles.cycleAt(nowMillis), untilCycle, context.signer())));
         return labels.all()
                 .filter(it -> it.zone().equals(head.zone().hash()))
                 .map(ReceivedLabels.Row::signals)

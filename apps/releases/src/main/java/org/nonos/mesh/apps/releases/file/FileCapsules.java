@@ -33,6 +33,9 @@ public interface FileCapsules {
     /** Returns the manifest and the proofs of a capsule whose whole content is here. */
     Optional<FileRecords.Capsule> held(Bytes32 id);
 
+    /** Returns whether this node uploads the capsule to others now. */
+    boolean isOffered(Bytes32 id);
+
     /** Returns the content of a held capsule, which is read as it is needed. */
     InputStream content(FileRecords.Capsule capsule);
 

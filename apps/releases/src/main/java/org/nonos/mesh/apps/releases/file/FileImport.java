@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.releases.follow.AllFollows;
@@ -16,6 +15,7 @@ import org.nonos.mesh.apps.sharing.zone.node.NodeRoles;
 import org.nonos.mesh.apps.sharing.zone.owner.OwnedZone;
 import org.nonos.mesh.protocol.realm.RealmKey;
 import org.nonos.mesh.protocol.realm.RealmKeys;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.rollout.file.FileHeader;
 import org.nonos.mesh.rollout.file.FileRecords;
@@ -87,7 +87,7 @@ public record FileImport(
                 zone.hash(),
                 label.name(),
                 address.map(CarrierSignals::of).orElse(label.signals()),
-                records.capsules().stream().map(FileRecords.Capsule::id).collect(Collectors.toSet()),
+                records.capsules().stream().map(it -> copyOf(it, terms)).toList(),
                 listed);
         boolean repeated = labels.contains(row);
         try (FileCapsules.Upload upload = capsules.begin(records.release(), terms)) {
@@ -101,6 +101,12 @@ public record FileImport(
         roles.resolver().noteCarried(zone.hash());
         announcer.announceSoon(zone.hash());
         return new Received(records, listed, repeated, follows.checkSoon(zone, label.name()));
+    }
+
+    private static ReceivedLabels.Copy copyOf(FileRecords.Capsule capsule, FileCapsules.Terms terms) {
+        Bytes32 id = capsule.id();
+        return new ReceivedLabels.Copy(
+                id, capsule.manifest().isPrivate() ? terms.key().orElseThrow().alias(id) : id);
     }
 
     private static void copy(ReleaseFileReader file, FileCapsules.Upload upload) throws IOException {

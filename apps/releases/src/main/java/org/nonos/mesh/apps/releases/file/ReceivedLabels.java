@@ -28,8 +28,15 @@ public final class ReceivedLabels {
 
     private static final String OWNER_PREFIX = "file:";
 
-    /** @param capsules are the release and its approvals */
-    record Row(Bytes32 zone, Label label, CarrierSignals signals, Set<Bytes32> capsules, boolean listed) {
+    /** @param name stands for the capsule in holder records; it is the alias of a private one */
+    record Copy(Bytes32 capsule, Bytes32 name) {}
+
+    /** @param copies are the release and its approvals */
+    record Row(Bytes32 zone, Label label, CarrierSignals signals, List<Copy> copies, boolean listed) {
+
+        Set<Bytes32> capsules() {
+            return copies.stream().map(Copy::capsule).collect(Collectors.toSet());
+        }
 
         Bytes32 key() {
             return Hashes.domain("received-label", zone.toArray(), label.text().getBytes(UTF_8));
@@ -46,14 +53,15 @@ public final class ReceivedLabels {
                 out.bytes32(it.zone())
                         .text(it.label().text())
                         .bytes32(it.signals().secret());
-                Fields.writeList(out, List.copyOf(it.capsules()), out::bytes32);
+                Fields.writeList(
+                        out, it.copies(), copy -> out.bytes32(copy.capsule()).bytes32(copy.name()));
                 out.u8(it.listed() ? 1 : 0);
             },
             in -> new Row(
                     in.bytes32(),
                     new Label(in.text(RowFormat.MAX_LENGTH)),
                     new CarrierSignals(in.bytes32()),
-                    Set.copyOf(Fields.readList(in, 2, in::bytes32)),
+                    Fields.readList(in, 2, () -> new Copy(in.bytes32(), in.bytes32())),
                     in.flag()));
 
     private final ZoneContext context;
@@ -71,6 +79,14 @@ public final class ReceivedLabels {
 
     Stream<Row> all() {
         return rows.values();
+    }
+
+    /** Returns the names under which this node now offers what the zone's files have brought. */
+    Stream<Bytes32> offeredNames(Bytes32 zone) {
+        return all().filter(it -> it.zone().equals(zone) && it.listed())
+                .flatMap(it -> it.copies().stream())
+                .filter(it -> capsules.isOffered(it.capsule()))
+                .map(Copy::name);
     }
 
     /** Returns whether the label's last file has brought the same capsules. */

@@ -4,9 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
+import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
-import java.util.Enumeration;
 import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.admin.ErrorCodes;
@@ -52,22 +51,35 @@ record StateFileCapsules(CapsuleClient capsules, LayerCalls layers) implements F
     }
 
     @Override
+    public boolean isOffered(Bytes32 id) {
+        return capsules.find(id).filter(CapsuleView::getOffered).isPresent();
+    }
+
+    @Override
     public InputStream content(FileRecords.Capsule capsule) {
-        return new SequenceInputStream(new Enumeration<InputStream>() {
+        return new InputStream() {
+            private InputStream part = InputStream.nullInputStream();
             private long offset;
 
             @Override
-            public boolean hasMoreElements() {
-                return offset < capsule.length();
+            public int read() throws IOException {
+                return current().read();
             }
 
             @Override
-            public InputStream nextElement() {
-                ByteString part = capsules.range(capsule.id(), offset, READ_BYTES);
-                offset += part.size();
-                return part.newInput();
+            public int read(byte[] bytes, int from, int length) throws IOException {
+                return current().read(bytes, from, length);
             }
-        });
+
+            private InputStream current() throws IOException {
+                if (part.available() == 0 && offset < capsule.length()) {
+                    ByteString next = capsules.range(capsule.id(), offset, READ_BYTES);
+                    offset += next.size();
+                    part = next.newInput();
+                }
+                return part;
+            }
+        };
     }
 
     @Override
