@@ -67,7 +67,7 @@ final class Circuits {
     final Alarm fareAlarm = new Alarm(TIMEOUT_GRAIN_MILLIS);
 
     final PlaneCounts counts = new PlaneCounts();
-    final SlowLine line = new SlowLine(this);
+    final SlowLineDetector line = new SlowLineDetector(this);
     private final CircuitTable<CircuitPort> table;
     /** Of the step under way. */
     private Effects<ForwardingEffect> out = effect -> {};

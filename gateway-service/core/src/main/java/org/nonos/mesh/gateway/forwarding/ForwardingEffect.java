@@ -40,7 +40,7 @@ public sealed interface ForwardingEffect {
     /** Tells routing that the hop, counted from 0, is about to stop. */
     record CircuitDraining(long handle, int hop) implements ForwardingEffect {}
 
-    /** Tells routing and the streams, at most once a second, that answers may be waiting on a {@link SlowLine}. */
+    /** Tells routing and the streams, at most once a second, that answers may be waiting on a {@link SlowLineDetector}. */
     record LineSlow() implements ForwardingEffect {}
 
     /** To trust. */

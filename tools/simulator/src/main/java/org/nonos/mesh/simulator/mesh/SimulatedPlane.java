@@ -12,7 +12,7 @@ import org.nonos.mesh.gateway.forwarding.CellOutlet;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
-import org.nonos.mesh.gateway.forwarding.SlowLine;
+import org.nonos.mesh.gateway.forwarding.SlowLineDetector;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.fee.FareCount;
@@ -149,7 +149,7 @@ final class SimulatedPlane {
             case ForwardingEffect.CircuitDraining(long handle, int hop) ->
                 routing.accept(new RoutingInput.CircuitDraining(handle, hop));
             case ForwardingEffect.LineSlow _ -> {
-                slowUntilMillis = process.clocks().steadyMillis() + SlowLine.HOLD_MILLIS;
+                slowUntilMillis = process.clocks().steadyMillis() + SlowLineDetector.HOLD_MILLIS;
                 routing.accept(new RoutingInput.LineSlow());
                 List.copyOf(streams.values()).forEach(SimulatedStream::lineSlow);
             }

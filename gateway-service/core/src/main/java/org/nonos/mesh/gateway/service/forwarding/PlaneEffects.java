@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
-import org.nonos.mesh.gateway.forwarding.SlowLine;
+import org.nonos.mesh.gateway.forwarding.SlowLineDetector;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop.Outside;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.kit.loop.EffectHandler;
@@ -92,7 +92,7 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
             case ForwardingEffect.FareWithheld withheld -> outside.toRouting(withheld);
             case ForwardingEffect.CircuitDraining draining -> outside.toRouting(draining);
             case ForwardingEffect.LineSlow slow -> {
-                slowUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SlowLine.HOLD_MILLIS);
+                slowUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SlowLineDetector.HOLD_MILLIS);
                 outside.toRouting(slow);
                 streams.values().forEach(StreamSide::lineSlow);
             }

@@ -6,7 +6,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
  * Knows whether bytes are trickling through a slow line, so that an answer may be waiting behind them. Silence then says
  * nothing about a hop. Any peer or destination can make the line look slow, so all who wait longer for this reason have a limit.
  */
-public final class SlowLine {
+public final class SlowLineDetector {
 
     /** The line counts as slow for this long after the last sign. TCP can pause for seconds on such a line. */
     public static final long HOLD_MILLIS = 10_000;
@@ -30,7 +30,7 @@ public final class SlowLine {
     private long second;
     private int cellsInSecond;
 
-    SlowLine(Circuits circuits) {
+    SlowLineDetector(Circuits circuits) {
         this.circuits = circuits;
     }
 
