@@ -286,6 +286,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                     exchange.tick(nowMillis, out);
                 }
             }
+            case StateInput.InspectImport inspected -> imports.inspect(inspected, out);
             case StateInput.ExpectImport expected -> imports.expect(expected, out);
             case StateInput.Import imported -> imports.take(imported, nowMillis, out);
             case StateInput.NeedsManifest<?> request

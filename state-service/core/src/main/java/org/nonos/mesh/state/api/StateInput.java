@@ -86,6 +86,9 @@ public sealed interface StateInput {
         }
     }
 
+    /** Asks what a signed manifest from outside the mesh describes. The core stores nothing for this question. */
+    record InspectImport(byte[] manifest, Ask<Reply<ImportSubject>> ask) implements StateInput {}
+
     /** The records of a capsule whose content follows from outside the mesh; of unknown origin. */
     record ExpectImport(byte[] manifest, List<byte[]> receipts, ImportTerms terms, Ask<Reply<CapsuleInfo>> ask)
             implements StateInput {}

@@ -9,6 +9,7 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.ImportSubject;
 import org.nonos.mesh.state.api.ImportTerms;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
@@ -25,6 +26,16 @@ import org.nonos.mesh.state.intake.RecordIntake;
  * requires, and content that hashes to it. Then it is held, and offered like any other.
  */
 public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transfers, StateQuestions questions) {
+
+    public void inspect(StateInput.InspectImport inspected, Effects<StateEffect> out) {
+        Reply<ImportSubject> reply = switch (Manifest.decode(inspected.manifest())) {
+            case Decoded.Ok<Manifest>(Manifest manifest) ->
+                Reply.given(new ImportSubject(manifest, catalogue.holds(manifest.capsuleId())));
+            case Decoded.Refused<Manifest>(String _, String detail) ->
+                Reply.refused(Reply.Why.INVALID, "Its manifest is not usable: " + detail + ".");
+        };
+        out.add(new StateEffect.Answer<>(inspected.ask(), reply));
+    }
 
     public void expect(StateInput.ExpectImport expected, Effects<StateEffect> out) {
         Reply<CapsuleInfo> reply = switch (Manifest.decode(expected.manifest())) {

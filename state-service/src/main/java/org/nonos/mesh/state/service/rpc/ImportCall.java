@@ -19,9 +19,9 @@ import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.ImportSubject;
 import org.nonos.mesh.state.api.ImportTerms;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.service.call.StateViews;
@@ -78,12 +78,11 @@ final class ImportCall implements StreamObserver<ImportPart> {
     }
 
     private static Arrival begin(StateEngine running, ImportPart first) throws IOException {
-        Manifest manifest =
-                switch (Manifest.decode(first.getRecords().getSignedManifest().toByteArray())) {
-                    case Decoded.Ok<Manifest>(Manifest decoded) -> decoded;
-                    case Decoded.Refused<Manifest>(String _, String detail) ->
-                        throw invalid("Its manifest is not usable: " + detail + ".");
-                };
+        ImportSubject subject = running.core()
+                .request(ask -> new StateInput.InspectImport(
+                        first.getRecords().getSignedManifest().toByteArray(), ask));
+        Manifest manifest = subject.manifest();
+
         List<byte[]> receipts = first.getRecords().getReceiptsList().stream()
                 .limit(Cargo.MAX_RECEIPTS)
                 .map(ByteString::toByteArray)
@@ -100,22 +99,9 @@ final class ImportCall implements StreamObserver<ImportPart> {
                 manifest,
                 receipts,
                 terms,
-                isHeld(running, manifest.capsuleId())
+                subject.held()
                         ? Optional.empty()
                         : Optional.of(running.publisher().draft(capsule.coding(), capsule.length())));
-    }
-
-    private static boolean isHeld(StateEngine running, Bytes32 id) {
-        try {
-            return running.core()
-                    .<CapsuleInfo>request(ask -> new StateInput.AskCapsule(id, ask))
-                    .held();
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
-                throw e;
-            }
-            return false;
-        }
     }
 
     private synchronized void endPaused() {
