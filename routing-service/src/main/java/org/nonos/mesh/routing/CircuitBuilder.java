@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.handshake.CertifiedKeys;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.Envelope;
@@ -240,10 +241,13 @@ final class CircuitBuilder {
                 .flatMap(circuit -> failed(circuit, BuildFailure.of(CircuitEnd.TIMEOUT), true, clocks, out));
     }
 
+    /** Silence more often means a dead link than a slow one, so only a fetch, which may have no other holder, waits longer for it. */
     private long timeoutMillis(CircuitBuild circuit, long hopMillis, Clocks clocks) {
-        return circuit.awaitsDestination() && slow.contains(circuit.path.destination(), clocks)
-                ? pace.maxHopMillis()
-                : hopMillis;
+        NodeId last = circuit.path.destination();
+        boolean isSlow = circuit.purpose() == CircuitPurpose.GENERAL
+                ? slow.contains(last, clocks)
+                : slow.isProbedAsSlow(last, clocks);
+        return circuit.awaitsDestination() && isSlow ? pace.maxHopMillis() : hopMillis;
     }
 
     /**

@@ -426,6 +426,10 @@ final class CircuitRequests {
         if (!atDestination && Detours.serve(request) && Detours.isRefusal(failed)) {
             detours.avoid(failed.at(), request, clocks.steadyMillis());
         }
+        // Other callers have further destinations to try.
+        request.prolonged |= !atDestination
+                && request.purpose == CircuitPurpose.MIRROR
+                && failed.reason().equals(BuildFailure.of(CircuitEnd.TIMEOUT).code());
         if (isBuilding(request)) {
             failed.path().relays().stream().filter(failed.at()::equals).forEach(request.failedAt::add);
             return;
@@ -446,10 +450,7 @@ final class CircuitRequests {
         }
         if (!atDestination) {
             request.failedAt.add(failed.at());
-            // Other callers have further destinations to try.
-            request.prolonged |= request.purpose == CircuitPurpose.MIRROR
-                    && failed.reason()
-                            .equals(BuildFailure.of(CircuitEnd.TIMEOUT).code());
+
         } else if (!relays.isEmpty()) {
             request.failedAt.add(relays.getLast());
         }
