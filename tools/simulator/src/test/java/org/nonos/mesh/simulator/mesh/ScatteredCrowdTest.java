@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ScatteredCrowdTest {
 
-    private static final long SEED = Long.getLong("mesh.seed", 1);
+    private static final long SEED = Long.getLong("mesh.seed", 2);
     private static final List<Integer> UPLINKS_MBIT = List.of(10, 25, 5, 33, 8, 16, 6, 33, 19);
 
     @Test
