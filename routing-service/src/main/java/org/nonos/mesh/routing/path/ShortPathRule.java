@@ -81,7 +81,8 @@ public final class ShortPathRule {
         }
         return secrecy == Secrecy.HIDDEN
                 ? cause
-                        + "hidden services and anonymous receipts take no shorter one. To go on without that protection,"
+                        + "hidden services and anonymous receipts, which a node also makes by itself, take no shorter one."
+                        + " To go on without that protection,"
                         + " use a service that is exposed with --public, or set " + setting + "=true."
                 : cause + "anonymous work takes no shorter one in an open mesh. To go on under this node's name, fetch"
                         + " or follow with --listed, or set " + setting + "=true.";

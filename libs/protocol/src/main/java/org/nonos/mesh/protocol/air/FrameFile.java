@@ -62,7 +62,7 @@ public final class FrameFile {
         return frames.isEmpty()
                 ? Decoded.refused(
                         "no-frames",
-                        "holds neither frames written by mesh broadcast --to nor the texts of its QR codes,"
+                        "is no release file, and holds neither frames written by mesh broadcast --to nor the texts of its QR codes,"
                                 + " which begin with " + PREFIX)
                 : Decoded.ok(frames);
     }
