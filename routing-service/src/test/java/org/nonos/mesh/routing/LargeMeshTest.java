@@ -182,7 +182,9 @@ class LargeMeshTest {
 
     @Test
     void linkStatesEndFromTwentyFourNodesOn() {
-        assertThat(linkStatesInAnHour(new RollNode(23))).isEqualTo(12);
+        assertThat(linkStatesInAnHour(new RollNode(23)))
+                .as("one every 18 minutes")
+                .isEqualTo(3);
         assertThat(linkStatesInAnHour(new RollNode(24))).isZero();
     }
 

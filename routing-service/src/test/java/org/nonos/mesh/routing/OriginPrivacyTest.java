@@ -22,11 +22,11 @@ class OriginPrivacyTest {
         mesh.forgetSeen();
 
         mesh.give(0, new RoutingInput.LinkQuality(id(2), 80_000, 50_000_000));
-        mesh.pass(301_000);
+        mesh.pass(RoutingLimits.DEFAULT.linkStateLifeMillis());
         assertThat(lastEdges(mesh)).isEqualTo(before);
 
         mesh.setClocks(86_400_000);
-        mesh.pass(301_000);
+        mesh.pass(RoutingLimits.DEFAULT.linkStateLifeMillis());
         assertThat(lastEdges(mesh)).contains(new LinkState.Edge(id(2), 900, 50_000_000));
     }
 

@@ -192,7 +192,8 @@ public class StateServiceTest {
                 .setSignedManifest(records.getSignedManifest().substring(1))
                 .build();
         assertThatThrownBy(() -> bring(unsigned, content)).hasMessageContaining("manifest is not usable");
-        assertThat(second.state().capsule(about).getHeld()).isFalse();
+        assertThatThrownBy(() -> second.state().capsule(about))
+                .hasMessageContaining("No manifest of this capsule is known");
 
         assertThat(bring(records, content).getHeld()).isTrue();
         second.stop();

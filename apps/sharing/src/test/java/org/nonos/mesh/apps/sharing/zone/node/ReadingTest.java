@@ -198,8 +198,9 @@ class ReadingTest extends WithMesh {
     @Test
     void aMirrorThatTricklesItsAnswersIsGivenUp() {
         mirror.invite(owner, 10 * MB);
+        // An answer confirms four chunks, so this is less than the 4 kB/s that an upload demands.
         mirror.tamper = reply -> {
-            mesh.time.passMillis(25 * Intervals.SECOND);
+            mesh.time.passMillis(150 * Intervals.SECOND);
             return reply;
         };
         assertThat(owner.status(owner.share("", mesh.bytes(MB))).state()).isEqualTo(ZoneStatus.State.LOCAL);
