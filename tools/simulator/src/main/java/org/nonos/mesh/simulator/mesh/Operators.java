@@ -108,7 +108,8 @@ final class Operators {
     private void awaitWord(SimulatedNode node, Holding news, long dueMillis) {
         node.after(LOOK_MICROS, () -> {
             long tookMillis = time.nowMillis() - news.sinceMillis();
-            if (!expecting() || !news.node().isAlive()) {
+            // A node whose radius has risen meanwhile is no longer meant to have the capsule.
+            if (!expecting() || !news.node().isAlive() || !node.program().keeps(news.capsule())) {
                 return;
             }
             node.program().state().ask(news.capsule(), answer -> {
