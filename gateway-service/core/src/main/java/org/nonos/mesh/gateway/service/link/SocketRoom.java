@@ -38,7 +38,8 @@ final class SocketRoom {
 
     /** Is called when the socket has taken a batch of cells. A link that has proved fast spares the system call. */
     void written() {
-        if (channel.pipeline().get(PacedWrites.class) instanceof PacedWrites writes && writes.isFast()) {
+        PacedWrites writes = channel.pipeline().get(PacedWrites.class);
+        if (writes != null && writes.isFast()) {
             cells = Integer.MAX_VALUE;
         } else if (!waiting) {
             look(clock.getAsLong());
