@@ -270,7 +270,7 @@ final class PartitionRun implements Tap {
         for (int i = 0; i < Math.min(MAX_PAIRS_PER_PART, order.size()); i++) {
             pairs.add(new Pair(order.get(i), order.get((i + 1) % order.size()), part));
         }
-        return pairs;
+        return List.copyOf(pairs);
     }
 
     /** The user tries again a second after each failure, and gives a call that hangs ten seconds. */
