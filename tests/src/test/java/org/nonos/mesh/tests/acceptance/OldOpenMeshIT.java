@@ -65,8 +65,8 @@ class OldOpenMeshIT {
                 new Written(
                         "0.7.0",
                         "t5tbn4z3rmne2snscwzhcwlsoeddemmkzkhgc5cf7rvrpmj5uvdydvyb.mesh",
-                        "00a8a204702eb05d61836c0c0e2648e2db21e8c307cc68efa4635afb2b5b94d7",
                         "87d8187774ad88f9e18f265eb510d93ec99219111e3d5a7ab39c9aef51444139",
+                        "00a8a204702eb05d61836c0c0e2648e2db21e8c307cc68efa4635afb2b5b94d7",
                         "9d59118e071ac37bd767037310811d4d186bf30c6103fa70763673a73224c44e",
                         "b2c5cf09ce4e045181413644854749f69b45f4d1a818c8a0e3d1222b7d55e2e8",
                         "approved:47487c6f",
