@@ -22,7 +22,7 @@ final class Alarm {
         }
     }
 
-    /** For the rare deadline that is too short to be rounded. */
+    /** Sets the alarm for the rare deadline that is too short to be rounded. */
     void exactlyAt(long millis) {
         atMillis = Math.min(atMillis, millis);
     }

@@ -19,7 +19,7 @@ final class NarrowLine {
     /** On Linux, a slow link keeps about two cells in its socket. */
     static final int SHORT_SOCKET_BYTES = 8 * 1024;
 
-    /** Elsewhere, and in older releases, the socket and one batch hold this much. */
+    /** A socket that is not kept short holds this much together with one batch. */
     static final int LONG_SOCKET_BYTES = 128 * 1024;
 
     private static final int PACKET_BYTES = 1_448;

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the layers of a small mesh cost while nobody uses it. The simulator has no pings, and this mesh has no padding. */
+/** Counts what the layers of a small mesh send while nobody uses it. The simulator has no pings, and this mesh has no padding. */
 @Tag("slow")
 class IdleFleetTest {
     private static final long MINUTE_MILLIS = 60_000;
