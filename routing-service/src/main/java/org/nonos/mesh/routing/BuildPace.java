@@ -30,6 +30,9 @@ final class BuildPace {
     /** With the default timeout, a detour begins after one second. */
     private static final int DETOURS_PER_TIMEOUT = 3;
 
+    /** For this long after a circuit has gone silent, a detour begins in half the time, because its user has waited already. */
+    private static final long ALERT_MILLIS = 3_000;
+
     private record Sample(long millis, long atMillis) {}
 
     private final RoutingLimits limits;
@@ -38,6 +41,7 @@ final class BuildPace {
     private Sample ownDelay = new Sample(0, Long.MIN_VALUE);
     private long timedOutAtMillis = Long.MIN_VALUE;
     private long lineSlowAtMillis = Long.MIN_VALUE;
+    private long unansweredAtMillis = Long.MIN_VALUE;
     private int building = MIN_BUILDING;
 
     BuildPace(RoutingLimits limits) {
@@ -75,6 +79,11 @@ final class BuildPace {
         return lineSlowAtMillis > nowMillis - SLOW_LINE_MILLIS;
     }
 
+    /** Records that a standing circuit has not confirmed a stream. */
+    void circuitUnanswered(long nowMillis) {
+        unansweredAtMillis = nowMillis;
+    }
+
     void built() {
         building = Math.min(MAX_BUILDING_WHEN_SLOW, building + 1);
     }
@@ -110,9 +119,10 @@ final class BuildPace {
      * @param roundTripMillis of the link to the first hop
      */
     long detourMillis(long roundTripMillis, long nowMillis) {
+        long minMillis = unansweredAtMillis > nowMillis - ALERT_MILLIS ? quickMillis() / 2 : quickMillis();
         return isLineSlow(nowMillis) || isSlowItself(nowMillis) || isOverloaded(nowMillis)
                 ? Long.MAX_VALUE
-                : Math.max(quickMillis(), MARGIN * Math.max(quartileMillis, roundTripMillis));
+                : Math.max(minMillis, MARGIN * Math.max(quartileMillis, roundTripMillis));
     }
 
     /** Lengthens a time in the proportion in which the timeout of a hop has grown. */

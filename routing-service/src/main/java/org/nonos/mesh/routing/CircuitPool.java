@@ -36,6 +36,9 @@ final class CircuitPool {
     /** By this time a frozen relay has left the map, so a detour gives way if the map still has a longer path. */
     private static final long DETOUR_MILLIS = 30_000;
 
+    /** On a slow line, the circuit of a leg waits this long for the next fetch. */
+    private static final long SLOW_LINE_IDLE_MILLIS = 5_000;
+
     private final RoutingLimits limits;
     private final RelayPins pins;
     private final ShortPathRule rule;
@@ -96,6 +99,16 @@ final class CircuitPool {
                 .filter(circuit -> circuit.isIdle() && !Collections.disjoint(circuit.path.hops(), silent.relays()))
                 .toList()
                 .forEach(circuit -> destroy(circuit, CircuitEnd.UNANSWERED.code(), out));
+    }
+
+    /** Destroys the circuits that legs have left. On a slow line, the key cycles of each would take 3 % of 64 kbit/s for minutes. */
+    void dropIdleLegs(long steadyMillis, Effects<RoutingEffect> out) {
+        circuits()
+                .filter(circuit -> circuit.traffic == Traffic.LEG || circuit.traffic == Traffic.ANNOUNCED_LEG)
+                .filter(circuit -> circuit.state instanceof CircuitState.Idle(long sinceMillis)
+                        && steadyMillis - sinceMillis >= SLOW_LINE_IDLE_MILLIS)
+                .toList()
+                .forEach(circuit -> destroy(circuit, "idle", out));
     }
 
     /** Notes that all hops of a path have answered, so that detours around them are replaced. */

@@ -368,6 +368,7 @@ final class CircuitRequests {
 
     void closed(RoutingInput.CircuitClosed closed, Clocks clocks, Effects<RoutingEffect> out) {
         if (closed.end() == CircuitEnd.UNANSWERED) {
+            pace.circuitUnanswered(clocks.steadyMillis());
             pool.pathOf(closed.handle()).ifPresent(path -> {
                 pool.dropIdleSharing(path, out);
                 stems.dropSharing(path, out);

@@ -390,7 +390,10 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     timer.changed();
                 }
             }
-            case RoutingInput.LineSlow _ -> pace.lineWasSlow(clocks.steadyMillis());
+            case RoutingInput.LineSlow _ -> {
+                pace.lineWasSlow(clocks.steadyMillis());
+                pool.dropIdleLegs(clocks.steadyMillis(), out);
+            }
             case RoutingInput.FareWithheld withheld -> pool.withheld(withheld, clocks, out);
             case RoutingInput.CircuitDraining draining -> pool.hopStops(draining, clocks, out);
             case RoutingInput.Stance(FeeStance stance) -> {

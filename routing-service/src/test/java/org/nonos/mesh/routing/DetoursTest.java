@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.protocol.fee.FareOrder;
@@ -55,6 +56,44 @@ class DetoursTest {
         mesh.pass(400);
         assertThat(paths()).containsExactly(List.of(id(other), id(1)));
         assertThat(mesh.effects(0, RoutingEffect.Observe.class)).isEmpty();
+    }
+
+    @Test
+    void aDetourBeginsSoonerAfterAStandingCircuitHasGoneSilent() {
+        ask(1, Secrecy.NAMED);
+        long standing = mesh.lentSets(0).getFirst().legs().getFirst().handle();
+        mesh.kill(2);
+        mesh.give(0, new RoutingInput.CircuitClosed(standing, CircuitEnd.UNANSWERED, 3));
+
+        ask(2, Secrecy.NAMED);
+        mesh.pass(900);
+
+        assertThat(paths()).hasSize(2).last().isEqualTo(List.of(id(3), id(1)));
+    }
+
+    @Test
+    void aSlowLineEndsTheCircuitsThatLegsHaveLeft() {
+        mesh.give(
+                0,
+                new RoutingInput.AcquireSet(
+                        asker(1),
+                        List.of(id(1)),
+                        2,
+                        Set.of(),
+                        FareOrder.USUAL,
+                        CircuitPurpose.GENERAL,
+                        "",
+                        Optional.empty(),
+                        TransferLeg.NONE,
+                        Secrecy.ANNOUNCED));
+        List<LentCircuit> legs = mesh.lentSets(0).getFirst().legs();
+        mesh.give(0, new RoutingInput.Release(legs.getLast().handle(), CircuitOutcome.WORKED));
+        mesh.pass(6_000);
+        assertThat(mesh.destroyed()).isEmpty();
+
+        mesh.give(0, new RoutingInput.LineSlow());
+
+        assertThat(mesh.destroyed()).containsExactly(legs.getLast().handle());
     }
 
     @ParameterizedTest
