@@ -89,8 +89,8 @@ public sealed interface StateInput {
     /** Asks what a signed manifest from outside the mesh describes. The core stores nothing for this question. */
     record InspectImport(byte[] manifest, Ask<Reply<ImportSubject>> ask) implements StateInput {}
 
-    /** The records of a capsule whose content follows from outside the mesh; of unknown origin. */
-    record ExpectImport(byte[] manifest, List<byte[]> receipts, ImportTerms terms, Ask<Reply<CapsuleInfo>> ask)
+    /** Brings the records of a capsule whose content follows from outside the mesh. The receipts are not verified yet. */
+    record ExpectImport(Manifest manifest, List<byte[]> receipts, ImportTerms terms, Ask<Reply<CapsuleInfo>> ask)
             implements StateInput {}
 
     /** Its content is on the disk, and these shard hashes are the manifest's. */

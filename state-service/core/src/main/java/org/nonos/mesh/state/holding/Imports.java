@@ -38,11 +38,7 @@ public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transf
     }
 
     public void expect(StateInput.ExpectImport expected, Effects<StateEffect> out) {
-        Reply<CapsuleInfo> reply = switch (Manifest.decode(expected.manifest())) {
-            case Decoded.Ok<Manifest>(Manifest manifest) -> learn(manifest, expected.receipts(), expected.terms(), out);
-            case Decoded.Refused<Manifest>(String _, String detail) ->
-                Reply.refused(Reply.Why.INVALID_CAPSULE, "Its manifest is not usable: " + detail + ".");
-        };
+        Reply<CapsuleInfo> reply = learn(expected.manifest(), expected.receipts(), expected.terms(), out);
         out.add(new StateEffect.Answer<>(expected.ask(), reply));
     }
 

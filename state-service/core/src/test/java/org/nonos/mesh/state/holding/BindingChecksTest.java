@@ -177,7 +177,7 @@ class BindingChecksTest {
     }
 
     private Reply<CapsuleInfo> expectImport(Manifest manifest, List<byte[]> receipts) {
-        return reader.ask(ask -> new StateInput.ExpectImport(manifest.encode(), receipts, ImportTerms.OPERATOR, ask));
+        return reader.ask(ask -> new StateInput.ExpectImport(manifest, receipts, ImportTerms.OPERATOR, ask));
     }
 
     private Bytes32 publish(AttachedProof proof) {

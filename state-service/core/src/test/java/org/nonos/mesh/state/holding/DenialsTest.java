@@ -85,7 +85,7 @@ class DenialsTest {
                         new StateInput.OpenLease(1, capsule, _ -> true),
                         new StateInput.Pin(capsule, true, _ -> true),
                         new StateInput.ReportRunning(new Running(capsule, capsule, 0), _ -> true),
-                        new StateInput.ExpectImport(manifest.encode(), List.of(), ImportTerms.OPERATOR, _ -> true),
+                        new StateInput.ExpectImport(manifest, List.of(), ImportTerms.OPERATOR, _ -> true),
                         new StateInput.Import(manifest, List.of(), Bytes32.ZERO, ImportTerms.OPERATOR, _ -> true),
                         publisher.publication(manifest, List.of()))
                 .forEach(reader::step);

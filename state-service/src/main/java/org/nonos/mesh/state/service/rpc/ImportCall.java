@@ -161,8 +161,7 @@ final class ImportCall implements StreamObserver<ImportPart> {
     private static CapsuleInfo expect(Arrival whole) {
         return whole.engine()
                 .core()
-                .request(ask ->
-                        new StateInput.ExpectImport(whole.manifest().encode(), whole.receipts(), whole.terms(), ask));
+                .request(ask -> new StateInput.ExpectImport(whole.manifest(), whole.receipts(), whole.terms(), ask));
     }
 
     private void attempt(Step step) {
