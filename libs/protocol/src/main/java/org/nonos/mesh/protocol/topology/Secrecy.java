@@ -17,13 +17,6 @@ public enum Secrecy {
     /** Routing refuses a circuit with this code if the only path is too short for the work's secrecy. */
     public static final String SHORT_PATH = "short-path";
 
-    /** Returns routing's explanation if this failure of a circuit, which ends in "code: sentences", is a refusal of a short path. */
-    public static Optional<String> shortPathIn(String failure) {
-        String mark = SHORT_PATH + ": ";
-        int at = failure.indexOf(mark);
-        return at < 0 ? Optional.empty() : Optional.of(failure.substring(at + mark.length()));
-    }
-
     /** Returns the secrecy of a fetch, or of a lookup for one. */
     public static Secrecy ofFetch(boolean announced) {
         return announced ? ANNOUNCED : ANONYMOUS;

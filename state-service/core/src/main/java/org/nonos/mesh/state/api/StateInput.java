@@ -336,8 +336,16 @@ public sealed interface StateInput {
             List<ReceiptChecker.Checked> receipts)
             implements StateInput {}
 
-    /** The stream is gone. The reason is for the operator. */
-    record SessionEnded(long session, String reason) implements StateInput {}
+    /**
+     * The stream is gone. The reason is for the operator.
+     *
+     * @param heldBack whether routing has refused a path that is too short, which the reason then explains
+     */
+    record SessionEnded(long session, String reason, boolean heldBack) implements StateInput {
+        public SessionEnded(long session, String reason) {
+            this(session, reason, false);
+        }
+    }
 
     /** Which of a transfer's generations are on the disk already. */
     record GenerationsFound(String transferId, BitSet present) implements StateInput {}

@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.fetch;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -40,6 +41,7 @@ final class Leg implements Sessions.SessionUser {
     private long progressAtMillis = Long.MIN_VALUE;
     private int progressBytes;
     private boolean fast;
+    private Optional<String> pathRefusal = Optional.empty();
     private long fullAnswerMillis;
     private long pollMillis;
     private long fruitlessSinceMillis;
@@ -155,6 +157,16 @@ final class Leg implements Sessions.SessionUser {
     @Override
     public void garbage(String code, long nowMillis, Effects<StateEffect> out) {
         user.lied(this, code, nowMillis, out);
+    }
+
+    @Override
+    public void pathRefused(String explanation) {
+        pathRefusal = Optional.of(explanation);
+    }
+
+    /** Returns routing's explanation if the leg got no circuit because its path would have been too short. */
+    Optional<String> pathRefusal() {
+        return pathRefusal;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package org.nonos.mesh.state.fetch;
 
 import java.util.Optional;
-import org.nonos.mesh.protocol.topology.Secrecy;
 
 /** Follows the time in which routing refuses a fetch's legs because their paths would be too short. */
 final class PathWait {
@@ -13,9 +12,9 @@ final class PathWait {
     private long sinceMillis;
 
     /** Notes why a leg has ended, and returns whether that has ended a wait. */
-    boolean legEnded(String why, long nowMillis) {
+    boolean legEnded(Leg leg, long nowMillis) {
         boolean wasWaiting = reason.isPresent();
-        reason = Secrecy.shortPathIn(why).map(sentences -> sentences.replaceFirst("\\.$", ""));
+        reason = leg.pathRefusal().map(sentences -> sentences.replaceFirst("\\.$", ""));
         sinceMillis = wasWaiting ? sinceMillis : nowMillis;
         return wasWaiting && reason.isEmpty();
     }

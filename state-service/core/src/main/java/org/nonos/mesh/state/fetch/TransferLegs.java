@@ -369,7 +369,7 @@ final class TransferLegs {
 
     /** A leg is gone; another takes its place, soon if this one was of use, and at once if there is none but it. */
     void lost(Leg leg, String reason, long nowMillis, Effects<StateEffect> out) {
-        if (pathWait.legEnded(reason, nowMillis)) {
+        if (pathWait.legEnded(leg, nowMillis)) {
             // The holders were not to blame for the time without a path.
             failures.clear();
         }

@@ -101,10 +101,14 @@ public final class Inquiry implements Sessions.SessionUser {
         end(List.of(), out);
     }
 
+    @Override
+    public void pathRefused(String explanation) {
+        heldBack = Optional.of(explanation);
+    }
+
     /** A leg may come from routing's pool, and the gateway gives such a circuit up after a second of silence. */
     @Override
     public void ended(String reason, long nowMillis, Effects<StateEffect> out) {
-        heldBack = Secrecy.shortPathIn(reason);
         Consumer<Effects<StateEffect>> again = reopen;
         reopen = null;
         if (again != null && sent && replies.isEmpty()) {

@@ -46,6 +46,9 @@ public final class Sessions {
         /** The far node sent what is no message. */
         void garbage(String code, long nowMillis, Effects<StateEffect> out);
 
+        /** Routing has refused a path that is too short for this work, and says why. {@link #ended} follows. */
+        default void pathRefused(String explanation) {}
+
         /** The stream is gone, by no wish of ours; the session is closed already. */
         void ended(String reason, long nowMillis, Effects<StateEffect> out);
 
@@ -118,6 +121,9 @@ public final class Sessions {
         countedBytes.remove(input.session());
         SessionUser user = users.remove(input.session());
         if (user != null) {
+            if (input.heldBack()) {
+                user.pathRefused(input.reason());
+            }
             user.ended(input.reason(), nowMillis, out);
         }
     }

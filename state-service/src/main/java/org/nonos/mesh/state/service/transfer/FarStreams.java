@@ -146,22 +146,22 @@ public final class FarStreams {
         @Override
         public void onError(Throwable error) {
             Status status = Status.fromThrowable(error);
-            String why = status.getDescription();
+            String why = Objects.requireNonNullElse(
+                    status.getDescription(), status.getCode().name());
             boolean isShort = LayerRefusal.in(error)
                     .filter(it -> it.code().equals(Secrecy.SHORT_PATH))
                     .isPresent();
-            giveUp("no circuit to a holder: " + (isShort ? Secrecy.SHORT_PATH + ": " : "")
-                    + (why == null ? status.getCode().name() : why));
+            giveUp(isShort ? why : "no circuit to a holder: " + why, isShort);
         }
 
-        private void giveUp(String reason) {
-            List.copyOf(waiting).forEach(leg -> leg.end(reason));
+        private void giveUp(String reason, boolean heldBack) {
+            List.copyOf(waiting).forEach(leg -> leg.end(reason, heldBack));
             waiting.clear();
         }
 
         @Override
         public void onCompleted() {
-            giveUp("routing had no circuit for this leg: " + disjointness);
+            giveUp("routing had no circuit for this leg: " + disjointness, false);
         }
     }
 
@@ -340,6 +340,10 @@ public final class FarStreams {
         }
 
         private void end(String reason) {
+            end(reason, false);
+        }
+
+        private void end(String reason, boolean heldBack) {
             synchronized (this) {
                 if (!over && call != null) {
                     over = true;
@@ -348,7 +352,7 @@ public final class FarStreams {
                 over = true;
             }
             if (streams.remove(session) != null) {
-                inputs.add(new StateInput.SessionEnded(session, reason));
+                inputs.add(new StateInput.SessionEnded(session, reason, heldBack));
             }
         }
     }

@@ -258,17 +258,18 @@ final class StateSide {
     }
 
     private void acquired(List<Session> waiting, Decoded<LentSet> lent) {
+        boolean heldBack = !lent.isOk() && lent.refusalCode().equals(Secrecy.SHORT_PATH);
         String why = switch (lent) {
             case Decoded.Ok<LentSet>(LentSet set) -> {
                 set.legs().forEach(circuit -> acquired(circuit, waiting));
                 yield "routing had no circuit for this leg: " + set.disjointness();
             }
             case Decoded.Refused<LentSet>(String code, String sentence) ->
-                "no circuit to a holder: " + code + ": " + sentence;
+                heldBack ? sentence : "no circuit to a holder: " + code + ": " + sentence;
         };
         waiting.stream()
                 .filter(leg -> sessions.remove(leg.number) != null)
-                .forEach(leg -> loop.tell(new StateInput.SessionEnded(leg.number, why)));
+                .forEach(leg -> loop.tell(new StateInput.SessionEnded(leg.number, why, heldBack)));
     }
 
     /** Gives the circuit to a leg that ends where it does. */
