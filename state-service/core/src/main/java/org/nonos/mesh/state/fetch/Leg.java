@@ -134,7 +134,9 @@ final class Leg implements Sessions.SessionUser {
             if (message instanceof StreamMessage.Shard
                     || message instanceof StreamMessage.Padding
                     || message instanceof StreamMessage.Index) {
-                fast = quietMillis(nowMillis) < FAST_SHARD_MILLIS;
+                // After a lost packet, TCP delivers much of the next answer at once, so one quick answer proves little.
+                fast = quietMillis(nowMillis) < FAST_SHARD_MILLIS
+                        && fullAnswerMillis + quietMillis(nowMillis) < 2 * FAST_SHARD_MILLIS;
                 fullAnswerMillis = quietMillis(nowMillis);
             }
             pace.answered(nowMillis - request.atMillis(), quietMillis(nowMillis));
@@ -258,7 +260,7 @@ final class Leg implements Sessions.SessionUser {
         return nowMillis - Math.max(quietSinceMillis, progressAtMillis);
     }
 
-    /** Returns whether the leg's latest full-sized answer came quickly. */
+    /** Returns whether the leg's latest two full-sized answers came quickly. */
     boolean isFast() {
         return fast;
     }

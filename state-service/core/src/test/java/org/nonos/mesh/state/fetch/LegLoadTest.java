@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.fetch.Leg.Want;
+import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
 import org.nonos.mesh.state.remote.Sessions;
 import org.nonos.mesh.state.time.TimeOfDay;
@@ -52,6 +53,22 @@ class LegLoadTest {
         }
 
         assertThat(askedOf(leg, 0)).isEqualTo(window);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 100, true", "4300, 2700, false", "9000, 100, false", "100, 4300, false"})
+    void oneQuickAnswerAfterASlowOneDoesNotMakeALegFast(long firstMillis, long secondMillis, boolean fast) {
+        Leg leg = newLeg();
+        int first = leg.nextRequest();
+        int second = leg.nextRequest();
+        for (int request : List.of(first, second)) {
+            leg.ask(new Want.Padding(), new StreamMessage.GetPadding(request, Bytes32.ZERO), 0, _ -> {});
+        }
+
+        leg.message(new StreamMessage.Padding(first, StreamCodec.MAX_BYTES), firstMillis, _ -> {});
+        leg.message(new StreamMessage.Padding(second, StreamCodec.MAX_BYTES), firstMillis + secondMillis, _ -> {});
+
+        assertThat(leg.isFast()).isEqualTo(fast);
     }
 
     private static Leg newLeg() {
