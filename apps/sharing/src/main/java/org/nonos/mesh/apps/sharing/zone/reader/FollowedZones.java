@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.remote.Destination;
 import org.nonos.mesh.apps.sharing.zone.remote.HeadClient;
@@ -22,10 +23,16 @@ public final class FollowedZones {
     /** Bounds how long the nodes of one lookup can hide a version together. */
     private static final int MAX_RECHECKS = 96;
 
-    /** @param announcer has said that it has a newer head */
-    private record Known(FoundZone zone, int rechecks, Optional<NodeId> announcer) {
-        Known(FoundZone zone, int rechecks) {
-            this(zone, rechecks, Optional.empty());
+    /** For this long after a full lookup, the next one names the head that was found. That covers the download before a switch. */
+    private static final long RECENT_MILLIS = 10 * Intervals.MINUTE;
+
+    /**
+     * @param foundAtMillis is the steady time of the full lookup
+     * @param announcer has said that it has a newer head
+     */
+    private record Known(FoundZone zone, long foundAtMillis, int rechecks, Optional<NodeId> announcer) {
+        Known(FoundZone zone, long foundAtMillis, int rechecks) {
+            this(zone, foundAtMillis, rechecks, Optional.empty());
         }
     }
 
@@ -49,9 +56,11 @@ public final class FollowedZones {
                         && it.rechecks() < MAX_RECHECKS
                         && suits(it.zone().head(), link)
                         && isUnchanged(it))
-                .map(it -> new Known(it.zone(), it.rechecks() + 1))
+                .map(it -> new Known(it.zone(), it.foundAtMillis(), it.rechecks() + 1))
                 .orElseGet(() -> new Known(
-                        resolver.find(link, stale, isolation, last.flatMap(it -> announcedTo(isolation, it))), 0));
+                        resolver.find(link, stale, isolation, last.flatMap(it -> expectedBy(isolation, it))),
+                        context.steadyMillis(),
+                        0));
         if (!next.zone().witnesses().isEmpty()) {
             known.put(isolation, next);
         }
@@ -69,12 +78,18 @@ public final class FollowedZones {
             case Destination.Directory(NodeId it) -> Optional.of(it);
             case Destination.Owner _ -> Optional.empty();
         };
-        known.computeIfPresent(isolation, (_, it) -> new Known(it.zone(), it.rechecks(), node));
+        known.computeIfPresent(isolation, (_, it) -> new Known(it.zone(), it.foundAtMillis(), it.rechecks(), node));
     }
 
-    /** All followers of a zone get the same new head, so its hash does not tell them apart as that of an old one would. */
-    private Optional<ZoneHead> announcedTo(Isolation isolation, Known last) {
+    /**
+     * Returns the head that the nodes may confirm by its hash, which saves four cells from each. All followers of a zone have the same new
+     * or recent head, so its hash does not tell them apart as that of an old one would.
+     */
+    private Optional<ZoneHead> expectedBy(Isolation isolation, Known last) {
         ZoneHead old = last.zone().head();
+        if (last.announcer().isEmpty()) {
+            return Optional.of(old).filter(_ -> context.steadyMillis() - last.foundAtMillis() < RECENT_MILLIS);
+        }
         return last.announcer()
                 .flatMap(it -> new HeadClient(context, network, isolation).peek(old.zone(), it))
                 .filter(it -> it.version().compareTo(old.version()) > 0 && context.accepts(it));

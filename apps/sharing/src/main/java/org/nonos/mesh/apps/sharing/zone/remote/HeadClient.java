@@ -139,7 +139,7 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
                 if (counts.test(answer)) {
                     counted.add(node);
                 }
-                if (known.isEmpty() && mirrors.size() < MAX_MIRRORS_ASKED) {
+                if ((known.isEmpty() || counted.contains(node)) && mirrors.size() < MAX_MIRRORS_ASKED) {
                     mirrors.addAll(answer.head().mirrors());
                     request.ask(mirrors, Destination.Mirror::new);
                 }

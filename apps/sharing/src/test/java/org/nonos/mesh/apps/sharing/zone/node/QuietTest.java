@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,7 @@ import org.nonos.mesh.apps.sharing.zone.reader.FoundZone;
 import org.nonos.mesh.apps.sharing.zone.reader.LookupMode;
 import org.nonos.mesh.apps.sharing.zone.remote.DirectChoice;
 import org.nonos.mesh.apps.sharing.zone.remote.Isolation;
+import org.nonos.mesh.zone.ZoneHead;
 
 /** What an owner and a follower send while nothing changes, and that they still notice when something does. */
 class QuietTest extends WithMesh {
@@ -137,6 +139,33 @@ class QuietTest extends WithMesh {
                 .isEqualTo(SECOND);
         owner.roles.owner().withdraw(owner.owned(link));
         assertFails(ZoneFailure.Reason.WITHDRAWN, () -> recheck(link));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, false", "11, true"})
+    void aFullLookupSoonAfterAnotherGetsTheHeadOnlyIfItHasChanged(int minutes, boolean sentAgain) {
+        mirror.invite(owner, MB);
+        String link = owner.share("blog", FIRST);
+        FoundZone first = follow(link);
+        mesh.advance(minutes * Intervals.MINUTE);
+        List<ZoneHead> sent = new CopyOnWriteArrayList<>();
+        mirror.tamper = reply -> {
+            if (reply instanceof ZoneReply.Head it) {
+                it.head().ifPresent(sent::add);
+            }
+            return reply;
+        };
+
+        assertThat(follow(link).head()).isEqualTo(first.head());
+        assertThat(sent.contains(first.head())).isEqualTo(sentAgain);
+        owner.share("blog", SECOND);
+        assertThat(follow(link).head()).isEqualTo(owner.owned(link).head());
+    }
+
+    private FoundZone follow(String link) {
+        return reader.roles
+                .lookup()
+                .find(reader.roles.resolver().linkOf(link), false, DirectChoice.CIRCUITS, LookupMode.FOLLOW);
     }
 
     @Test
