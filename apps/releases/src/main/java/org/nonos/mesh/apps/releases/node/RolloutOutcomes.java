@@ -27,13 +27,18 @@ public final class RolloutOutcomes {
     private static final long MAX_SKIPPED_MILLIS = 6 * Intervals.HOUR;
     private static final int METERED_SLOWDOWN = 12;
 
+    /** A slow reading has crossed a slow line, which the release itself needs. The pause is at least this multiple of the reading's time. */
+    private static final int PAUSE_PER_READING = 10;
+
     private final ZoneContext context;
     private final ReportService reports;
     private final ReleaseService releases;
     private final int slowdown;
 
+    private record Turn(long endedAtMillis, long tookMillis) {}
+
     /** Only the thread of {@link #tick} uses this map. It has the last turn of each label, even if that was skipped. */
-    private final Map<LabelName, Long> turnAtMillis = new HashMap<>();
+    private final Map<LabelName, Turn> turns = new HashMap<>();
 
     private final Map<LabelName, Long> readAtMillis = new HashMap<>();
 
@@ -47,15 +52,16 @@ public final class RolloutOutcomes {
     /** Reads the reports of the labels that are due. One thread calls this method every few seconds. */
     public void tick() {
         List<LabelName> names = releases.names();
-        turnAtMillis.keySet().retainAll(Set.copyOf(names));
-        readAtMillis.keySet().retainAll(turnAtMillis.keySet());
+        turns.keySet().retainAll(Set.copyOf(names));
+        readAtMillis.keySet().retainAll(turns.keySet());
         for (LabelName name : names) {
             releases.current(name).filter(it -> isDue(name, it)).ifPresent(revision -> {
+                long beganAtMillis = context.steadyMillis();
                 if (!maySkip(name, revision)) {
                     refresh(name);
                     readAtMillis.put(name, context.steadyMillis());
                 }
-                turnAtMillis.put(name, context.steadyMillis());
+                turns.put(name, new Turn(context.steadyMillis(), context.steadyMillis() - beganAtMillis));
             });
         }
     }
@@ -75,12 +81,16 @@ public final class RolloutOutcomes {
 
     private boolean isDue(LabelName name, Revision revision) {
         long ageMillis = context.nowMillis() - revision.atMillis();
-        Long lastMillis = turnAtMillis.get(name);
+        Turn last = turns.get(name);
         return ageMillis >= slowdown * MIN_PAUSE_MILLIS
                 && (revision.outcome() != Revision.Outcome.UNKNOWN || ageMillis < DISCOVERY_MILLIS)
-                && (lastMillis == null
-                        || context.steadyMillis() - lastMillis
-                                >= slowdown * Math.clamp(ageMillis / 4, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
+                && (last == null || context.steadyMillis() - last.endedAtMillis() >= pauseMillis(last, ageMillis));
+    }
+
+    private long pauseMillis(Turn last, long ageMillis) {
+        return Math.max(
+                slowdown * Math.clamp(ageMillis / 4, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS),
+                Math.min(PAUSE_PER_READING * last.tookMillis(), MAX_PAUSE_MILLIS));
     }
 
     /** Reads a label's reports now. If that fails, the history keeps what it knows. */

@@ -116,18 +116,44 @@ class ReportsTest extends WithMesh {
         return sealed(label.link().address(), "stable", name);
     }
 
-    @Test
-    void anOwnerThatIsAStoreStopsReadingACompleteRolloutAndStillNoticesAFailure() {
-        LabelName name = new LabelName(new Label("stable"), new Petname("shop"));
+    private ReleaseService releaseBadAndGood(LabelName name) {
         MemoryCapsules store = new MemoryCapsules();
         OwnerService zones = new OwnerService(
                 owner.roles, new LabelledCapsules(owner.context, owner.network, owner.roles.owned(), store));
         ReleaseService releases = new ReleaseService(owner.context, owner.roles, zones, owner.storage.keys(), store);
-        RolloutOutcomes outcomes = new RolloutOutcomes(owner.context, reportsOf(owner), releases, false);
         for (Bytes32 capsule : List.of(BAD, GOOD)) {
             releases.setLabel(
                     "shop", name.label(), store.add(capsule, capsule.hex(), 1).hex(), MoveOptions.DEFAULT);
         }
+        return releases;
+    }
+
+    @Test
+    void anOwnerPausesTenTimesAsLongAsASlowReadingTook() {
+        ReleaseService releases = releaseBadAndGood(new LabelName(new Label("stable"), new Petname("shop")));
+        RolloutOutcomes outcomes = new RolloutOutcomes(owner.context, reportsOf(owner), releases, false);
+        mesh.time.passMillis(20 * Intervals.SECOND);
+        mirror.tamper = reply -> {
+            mirror.tamper = UnaryOperator.identity();
+            mesh.time.passMillis(6 * Intervals.SECOND);
+            return reply;
+        };
+        outcomes.tick();
+
+        owner.sent.clear();
+        mesh.time.passMillis(55 * Intervals.SECOND);
+        outcomes.tick();
+        assertThat(owner.sent).noneMatch(it -> it.kind() == ZoneRequest.GetReports.class);
+        mesh.time.passMillis(10 * Intervals.SECOND);
+        outcomes.tick();
+        assertThat(owner.sent).anyMatch(it -> it.kind() == ZoneRequest.GetReports.class);
+    }
+
+    @Test
+    void anOwnerThatIsAStoreStopsReadingACompleteRolloutAndStillNoticesAFailure() {
+        LabelName name = new LabelName(new Label("stable"), new Petname("shop"));
+        ReleaseService releases = releaseBadAndGood(name);
+        RolloutOutcomes outcomes = new RolloutOutcomes(owner.context, reportsOf(owner), releases, false);
         reportsOf(owner).reader().accepted().change(label, List.of(reader.id), List.of());
         current("a");
         mesh.time.passMillis(Intervals.MINUTE);
@@ -150,15 +176,8 @@ class ReportsTest extends WithMesh {
     @Test
     void aRefusalThatNobodyReadInTimeStopsAnUndoUnlessAStrangerReportedIt() {
         LabelName name = new LabelName(new Label("stable"), new Petname("shop"));
-        MemoryCapsules store = new MemoryCapsules();
-        OwnerService zones = new OwnerService(
-                owner.roles, new LabelledCapsules(owner.context, owner.network, owner.roles.owned(), store));
-        ReleaseService releases = new ReleaseService(owner.context, owner.roles, zones, owner.storage.keys(), store);
+        ReleaseService releases = releaseBadAndGood(name);
         RolloutOutcomes outcomes = new RolloutOutcomes(owner.context, reportsOf(owner), releases, false);
-        for (Bytes32 capsule : List.of(BAD, GOOD)) {
-            releases.setLabel(
-                    "shop", name.label(), store.add(capsule, capsule.hex(), 1).hex(), MoveOptions.DEFAULT);
-        }
         FollowerDetails details =
                 new FollowerDetails(false, false, 0, FollowerDetails.brief(BAD), 0, List.of(), Optional.empty());
         reportsOf(reader)
