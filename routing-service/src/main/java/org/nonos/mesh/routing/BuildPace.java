@@ -33,6 +33,9 @@ final class BuildPace {
     /** For this long after a circuit has gone silent, a detour begins in half the time, because its user has waited already. */
     private static final long ALERT_MILLIS = 3_000;
 
+    /** An overload holds detours back for this long after its last sign, so that one pause of the process does not cost a minute. */
+    private static final long BUSY_MILLIS = 10_000;
+
     private record Sample(long millis, long atMillis) {}
 
     private final RoutingLimits limits;
@@ -120,7 +123,9 @@ final class BuildPace {
      */
     long detourMillis(long roundTripMillis, long nowMillis) {
         long minMillis = unansweredAtMillis > nowMillis - ALERT_MILLIS ? quickMillis() / 2 : quickMillis();
-        return isLineSlow(nowMillis) || isSlowItself(nowMillis) || isOverloaded(nowMillis)
+        return isLineSlow(nowMillis)
+                        || wasDelayedSince(nowMillis - BUSY_MILLIS)
+                        || wasOverloadedWithin(BUSY_MILLIS, nowMillis)
                 ? Long.MAX_VALUE
                 : Math.max(minMillis, MARGIN * Math.max(quartileMillis, roundTripMillis));
     }
@@ -149,8 +154,12 @@ final class BuildPace {
 
     /** Returns whether the node should build fewer circuits. Slow answers alone are no overload, because a line through Tor or a satellite is always slow. */
     boolean isOverloaded(long nowMillis) {
+        return wasOverloadedWithin(MEMORY_MILLIS, nowMillis);
+    }
+
+    private boolean wasOverloadedWithin(long millis, long nowMillis) {
         return hopMillis(nowMillis) > limits.hopMillis()
-                && Math.max(timedOutAtMillis, ownDelay.atMillis()) > nowMillis - MEMORY_MILLIS;
+                && Math.max(timedOutAtMillis, ownDelay.atMillis()) > nowMillis - millis;
     }
 
     int maxBuilding(long nowMillis) {
