@@ -101,7 +101,10 @@ final class RoutingReport {
                 bypassed || weakest.filter(Path::reduced).isPresent(),
                 bypassed
                         ? "reduced anonymity: no circuit leads back to this node"
-                        : weakest.map(Path::label).orElseGet(() -> prospect(nodesKnown)),
+                        // A circuit's label has the number of nodes at the time of its build.
+                        : weakest.filter(_ -> nodesKnown > PathChooser.FEW_NODES)
+                                .map(Path::label)
+                                .orElseGet(() -> prospect(nodesKnown)),
                 fullPaths.hasAny(nowMillis),
                 fullPaths.knewAny() && !rule.goesOn(Secrecy.ANONYMOUS),
                 heldBack.explanation(clocks),

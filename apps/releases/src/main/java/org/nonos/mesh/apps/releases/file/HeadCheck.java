@@ -57,8 +57,8 @@ record HeadCheck(ZoneContext context, NodeRoles roles) {
                 && address.filter(it -> names(newest, it, records)).isEmpty()) {
             throw FileImport.refusal(
                     ErrorCodes.OLD_RELEASE_FILE,
-                    "the file is old: it has version " + head.version()
-                            + " of its zone, and this node already knows version " + newest.version()
+                    "the file is old: it has the label as of " + time(head.signedAtMillis())
+                            + ", and this node already knows a later state, of " + time(newest.signedAtMillis())
                             + "; to go back, run mesh rollout undo at the publisher and write a new file");
         }
         if (!newest.isLive(context.nowMillis())) {
