@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.Mailbox;
@@ -16,11 +17,14 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.zone.ZoneId;
 
 /**
- * Asks all nodes that store a zone's reports at once. These are its mirrors and its directories.
+ * Asks the nodes that store a zone's reports. These are its mirrors and its directories.
  */
 final class ReportRound {
     private static final long TIMEOUT_MILLIS = 20 * Intervals.SECOND;
     private static final long STRAGGLER_MILLIS = 2 * Intervals.SECOND;
+
+    /** After this time, {@link #runInTurn} asks no further node. */
+    private static final long IN_TURN_MILLIS = 2 * Intervals.MINUTE;
 
     /** Talks to one node, and returns its last reply. It goes on by itself if the round stops waiting. */
     @FunctionalInterface
@@ -64,6 +68,21 @@ final class ReportRound {
             awaited.remove(next.get().node());
             replies.put(next.get().node(), next.get().reply());
         }
+    }
+
+    /**
+     * Asks one node after the other, and returns the reply of each that was asked. On a slow line, several circuits at once would all time out.
+     *
+     * @param enough is asked before each node, and says whether the round is over
+     */
+    Map<NodeId, Optional<ZoneReply>> runInTurn(List<NodeId> nodes, BooleanSupplier enough) {
+        long endMillis = context.steadyMillis() + IN_TURN_MILLIS;
+        for (NodeId node : nodes) {
+            if (!replies.containsKey(node) && !enough.getAsBoolean() && context.steadyMillis() < endMillis) {
+                replies.put(node, exchange.with(node));
+            }
+        }
+        return replies;
     }
 
     /** Returns the other nodes that have answered DONE so far. */

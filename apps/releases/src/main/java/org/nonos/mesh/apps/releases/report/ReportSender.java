@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.Schedule;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
@@ -249,7 +250,7 @@ public final class ReportSender {
             heartbeatMillis = heartbeatPauses.after(quiet ? heartbeatMillis : 0);
             SealedReport sealed = seal(report, context.nowMillis() + nextInMillis.orElse(3 * heartbeatMillis));
             if (news || !sendHeartbeat(sealed)) {
-                sendToAll(sealed);
+                sendToStores(sealed, isRoutine(report));
             }
             // During an update the next report follows soon, and after one a publisher may ask for a fresh report. At
             // other times an idle circuit would cost more than a new one.
@@ -282,7 +283,7 @@ public final class ReportSender {
                 return true;
             }
             sent = Optional.empty();
-            sendToAll(seal(FAREWELL, 0));
+            sendToStores(seal(FAREWELL, 0), false);
             network.release(isolation());
             boolean over = problem.isEmpty() || context.nowMillis() - left.leftAtMillis() > FAREWELL_MILLIS;
             if (over) {
@@ -313,16 +314,30 @@ public final class ReportSender {
                     && put(stores.get(heartbeats % stores.size()), report).orElse(null) instanceof ZoneReply.Done;
         }
 
-        private void sendToAll(SealedReport report) {
+        /** @param routine whether one store is enough on a slow line, where each store costs seconds of the release's download */
+        private void sendToStores(SealedReport report, boolean routine) {
             ZoneId zone = row.target().zone();
+            List<NodeId> mirrors =
+                    heads.apply(zone.hash()).map(ZoneHead::mirrors).orElse(List.of());
+            List<NodeId> all = Stream.concat(mirrors.stream(), network.ring().directories(zone).stream())
+                    .toList();
+            List<NodeId> known = stores.stream().filter(all::contains).toList();
             ReportRound round = new ReportRound(context, node -> put(node, report));
-            Map<NodeId, Optional<ZoneReply>> replies = round.run(
-                    network.ring(),
-                    zone,
-                    heads.apply(zone.hash()).map(ZoneHead::mirrors).orElse(List.of()),
-                    _ -> !round.confirmed().isEmpty());
-            stores = round.confirmed();
-            problem = stores.isEmpty()
+            Map<NodeId, Optional<ZoneReply>> replies = network.isLineSlow()
+                    ? round.runInTurn(
+                            Stream.concat(known.stream(), all.stream())
+                                    .sorted(Comparator.comparing(context.self()::equals))
+                                    .toList(),
+                            () -> routine && !round.confirmed().isEmpty())
+                    : round.run(
+                            network.ring(),
+                            zone,
+                            mirrors,
+                            _ -> !round.confirmed().isEmpty());
+            // The stores that were left out get the report with the heartbeats.
+            stores = Stream.concat(round.confirmed().stream(), known.stream().filter(it -> !replies.containsKey(it)))
+                    .toList();
+            problem = round.confirmed().isEmpty()
                     ? Optional.of(explain(
                             replies.values().stream().flatMap(Optional::stream).toList()))
                     : Optional.empty();
@@ -339,11 +354,16 @@ public final class ReportSender {
         }
     }
 
-    /** Other servers wait for one that is busy or has refused a release, until that server falls silent. */
-    private static boolean holdsNobodyUp(FollowerReport report) {
-        return report.state() == FollowerReport.State.CURRENT
+    /** Other servers and the publisher must hear of a claim, a refusal or a failure even if they reach only some stores. */
+    private static boolean isRoutine(FollowerReport report) {
+        return report.state() != FollowerReport.State.FAILED
                 && report.details().claim() == 0
                 && report.details().refused() == 0;
+    }
+
+    /** Other servers wait for one that is busy or has refused a release, until that server falls silent. */
+    private static boolean holdsNobodyUp(FollowerReport report) {
+        return report.state() == FollowerReport.State.CURRENT && isRoutine(report);
     }
 
     private static String explain(List<ZoneReply> replies) {

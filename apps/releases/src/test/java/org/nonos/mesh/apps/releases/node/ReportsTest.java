@@ -28,9 +28,11 @@ import org.nonos.mesh.apps.sharing.zone.message.RequestCodec;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
 import org.nonos.mesh.apps.sharing.zone.node.OwnerService;
+import org.nonos.mesh.apps.sharing.zone.node.VirtualNetwork;
 import org.nonos.mesh.apps.sharing.zone.node.VirtualNode;
 import org.nonos.mesh.apps.sharing.zone.node.WithMesh;
 import org.nonos.mesh.apps.sharing.zone.owner.LabelledCapsules;
+import org.nonos.mesh.apps.sharing.zone.remote.Destination;
 import org.nonos.mesh.apps.sharing.zone.report.ReportStore;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -114,6 +116,39 @@ class ReportsTest extends WithMesh {
 
     private SealedReport sealed(String name) {
         return sealed(label.link().address(), "stable", name);
+    }
+
+    private List<Destination> takeStoresAsked() {
+        List<Destination> asked = reader.sent.stream()
+                .filter(it -> it.kind() == ZoneRequest.PutReport.class)
+                .map(VirtualNetwork.Sent::to)
+                .toList();
+        reader.sent.clear();
+        return asked;
+    }
+
+    @Test
+    void onASlowLineOnlyAFailureGoesToAllStores() {
+        reader.onSlowLine = true;
+
+        assertThat(send("a", State.UPDATING, GOOD)).isEmpty();
+        List<Destination> first = takeStoresAsked();
+        assertThat(current("a")).isEmpty();
+        assertThat(takeStoresAsked()).hasSize(1).isEqualTo(first);
+        assertThat(standings()).containsExactly(Standing.CURRENT);
+
+        assertThat(send("a", State.FAILED, GOOD)).isEmpty();
+        assertThat(takeStoresAsked())
+                .contains(new Destination.Directory(owner.id), new Destination.Directory(mirror.id));
+    }
+
+    @Test
+    void onASlowLineAReportGoesOnToTheNextStore() {
+        reader.onSlowLine = true;
+        send("a", State.UPDATING, GOOD);
+        mesh.nodes.get(((Destination.Directory) takeStoresAsked().getFirst()).node()).online = false;
+
+        assertThat(current("a")).isEmpty();
     }
 
     private ReleaseService releaseBadAndGood(LabelName name) {

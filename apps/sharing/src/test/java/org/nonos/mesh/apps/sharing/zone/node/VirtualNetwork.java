@@ -33,6 +33,11 @@ public record VirtualNetwork(VirtualMesh mesh, VirtualNode from) implements Zone
     }
 
     @Override
+    public boolean isLineSlow() {
+        return from.onSlowLine;
+    }
+
+    @Override
     public boolean isOffline() {
         return from.unlinked;
     }

@@ -79,6 +79,7 @@ public final class VirtualNode implements HiddenServices {
     public long installation = 1;
 
     public volatile int partition;
+    public volatile boolean onSlowLine;
     public volatile UnaryOperator<ZoneReply> tamper = UnaryOperator.identity();
 
     long lastSeenMillis;
