@@ -36,8 +36,8 @@ final class CircuitPool {
     /** By this time a frozen relay has left the map, so a detour gives way if the map still has a longer path. */
     private static final long DETOUR_MILLIS = 30_000;
 
-    /** On a slow line, the circuit of a leg waits this long for the next fetch. */
-    private static final long SLOW_LINE_IDLE_MILLIS = 5_000;
+    /** On a slow line, the circuit of a leg waits this long for the next fetch, or for the retry of a lookup that it came too late for. */
+    private static final long SLOW_LINE_IDLE_MILLIS = 15_000;
 
     private final RoutingLimits limits;
     private final RelayPins pins;

@@ -141,7 +141,7 @@ final class CircuitRequests {
 
     private void build(CircuitRequest request, Clocks clocks, Effects<RoutingEffect> out) {
         boolean paused = clocks.steadyMillis() < request.nextAttemptMillis;
-        if (!lineUp || paused || isAtLimit(clocks)) {
+        if (!lineUp || paused || (isAtLimit(clocks) && !passesQueue(request, clocks))) {
             return;
         }
         if (isFull()) {
@@ -328,6 +328,13 @@ final class CircuitRequests {
 
     private boolean isAtLimit(Clocks clocks) {
         return builder.size() >= pace.maxBuilding(clocks.steadyMillis());
+    }
+
+    /** A fetch's lookup gives up after 9 s, so on a slow line it would never get its turn behind the requests of zones, which wait for 30 s. */
+    private boolean passesQueue(CircuitRequest request, Clocks clocks) {
+        return request.purpose == CircuitPurpose.GENERAL
+                && pace.isLineSlow(clocks.steadyMillis())
+                && builder.circuits().noneMatch(circuit -> circuit.purpose() == CircuitPurpose.GENERAL);
     }
 
     private boolean isFull() {

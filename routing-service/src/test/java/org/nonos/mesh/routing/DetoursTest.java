@@ -88,7 +88,7 @@ class DetoursTest {
                         Secrecy.ANNOUNCED));
         List<LentCircuit> legs = mesh.lentSets(0).getFirst().legs();
         mesh.give(0, new RoutingInput.Release(legs.getLast().handle(), CircuitOutcome.WORKED));
-        mesh.pass(6_000);
+        mesh.pass(16_000);
         assertThat(mesh.destroyed()).isEmpty();
 
         mesh.give(0, new RoutingInput.LineSlow());
@@ -137,6 +137,24 @@ class DetoursTest {
         assertThat(paths()).isEmpty();
         assertThat(mesh.refusals(0)).isEmpty();
         assertThat(mesh.effects(0, RoutingEffect.BuildFailed.class)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 0"})
+    void onASlowLineOneFetchPassesTheQueueOfZones(boolean slow, int passing) {
+        mesh.kill(1);
+        for (int request = 0; request <= MiniMesh.LIMITS.maxBuilding(); request++) {
+            ask(request, Secrecy.NAMED);
+        }
+        if (slow) {
+            mesh.give(0, new RoutingInput.LineSlow());
+        }
+        mesh.forgetSeen();
+
+        mesh.give(0, new RoutingInput.Acquire(asker(100), id(1), Set.of()));
+        mesh.give(0, new RoutingInput.Acquire(asker(101), id(1), Set.of()));
+
+        assertThat(mesh.effects(0, RoutingEffect.CreateOrigin.class)).hasSize(passing);
     }
 
     @Test
