@@ -241,10 +241,11 @@ final class CircuitBuilder {
                 .flatMap(circuit -> failed(circuit, BuildFailure.of(CircuitEnd.TIMEOUT), true, clocks, out));
     }
 
-    /** Silence more often means a dead link than a slow one, so only a fetch, which may have no other holder, waits longer for it. */
+    /** Silence more often means a dead link than a slow one, so only a fetch, which may have no other holder, waits longer for it at once. Other requests do so on a retry, because each handshake that is given up costs the slow line two cells. */
     private long timeoutMillis(CircuitBuild circuit, long hopMillis, Clocks clocks) {
         NodeId last = circuit.path.destination();
-        boolean isSlow = circuit.purpose() == CircuitPurpose.GENERAL
+        boolean isRetry = circuit.request.filter(it -> it.attempts > 1).isPresent();
+        boolean isSlow = circuit.purpose() == CircuitPurpose.GENERAL || isRetry
                 ? slow.contains(last, clocks)
                 : slow.isProbedAsSlow(last, clocks);
         return circuit.awaitsDestination() && isSlow ? pace.maxHopMillis() : hopMillis;

@@ -141,7 +141,7 @@ final class CircuitRequests {
 
     private void build(CircuitRequest request, Clocks clocks, Effects<RoutingEffect> out) {
         boolean paused = clocks.steadyMillis() < request.nextAttemptMillis;
-        if (!lineUp || paused || (isAtLimit(clocks) && !passesQueue(request, clocks))) {
+        if (!lineUp || paused || !hasTurn(request, clocks)) {
             return;
         }
         if (isFull()) {
@@ -330,11 +330,14 @@ final class CircuitRequests {
         return builder.size() >= pace.maxBuilding(clocks.steadyMillis());
     }
 
-    /** A fetch's lookup gives up after 9 s, so on a slow line it would never get its turn behind the requests of zones, which wait for 30 s. */
-    private boolean passesQueue(CircuitRequest request, Clocks clocks) {
-        return request.purpose == CircuitPurpose.GENERAL
-                && pace.isLineSlow(clocks.steadyMillis())
-                && builder.circuits().noneMatch(circuit -> circuit.purpose() == CircuitPurpose.GENERAL);
+    /**
+     * On a slow line, fetches and calls build one circuit at a time, in a queue of their own. A fetch's lookup asks further nodes every few
+     * seconds and gives up after nine, so it would otherwise fill the line, or never get its turn behind the requests of zones.
+     */
+    private boolean hasTurn(CircuitRequest request, Clocks clocks) {
+        return request.purpose == CircuitPurpose.GENERAL && pace.isLineSlow(clocks.steadyMillis())
+                ? builder.circuits().noneMatch(circuit -> circuit.purpose() == CircuitPurpose.GENERAL)
+                : !isAtLimit(clocks);
     }
 
     private boolean isFull() {

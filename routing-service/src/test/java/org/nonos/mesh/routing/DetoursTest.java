@@ -158,6 +158,15 @@ class DetoursTest {
     }
 
     @Test
+    void aRetryWaitsLongerForADestinationThatHasMissedAHandshake() {
+        mesh.kill(1);
+        ask(1, Secrecy.NAMED);
+        mesh.pass(30_000);
+
+        assertThat(mesh.effects(0, RoutingEffect.CreateOrigin.class)).hasSize(2);
+    }
+
+    @Test
     void aDetourGivesWayOnceTheRelayAnswersAgain() {
         mesh.kill(2);
         ask(1, Secrecy.NAMED);

@@ -151,6 +151,9 @@ abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, Fol
 
     /** Returns for how long a lookup that is under way is worth waiting for. */
     long lookingMillis() {
+        if (lookingUntilMillis != Long.MIN_VALUE && parts.labels().isLineSlow()) {
+            return USUAL_LOOKUP_MILLIS;
+        }
         return Math.max(lookingUntilMillis, parts.context().steadyMillis())
                 - parts.context().steadyMillis();
     }

@@ -39,6 +39,11 @@ public interface LabelSource {
         return Optional.empty();
     }
 
+    /** Returns whether a lookup's answers may at present be waiting on a slow line. */
+    default boolean isLineSlow() {
+        return false;
+    }
+
     /** Returns the id of the read with which the newest version of a shared folder was found. */
     default Optional<String> readId() {
         return Optional.empty();

@@ -31,6 +31,11 @@ public final class TypedLabel implements LabelSource {
     }
 
     @Override
+    public boolean isLineSlow() {
+        return roles.resolver().isLineSlow();
+    }
+
+    @Override
     public Lookup lookUp(FollowSpec spec, boolean recheck) {
         NameLookup lookup = new NameLookup(link -> spec.terms().listed()
                 ? ZoneLabels.find(roles, link, true, recheck)

@@ -77,6 +77,11 @@ public record ZoneLabels(NodeRoles roles, ReportService reports) implements Labe
     }
 
     @Override
+    public boolean isLineSlow() {
+        return roles.resolver().isLineSlow();
+    }
+
+    @Override
     public Lookup lookUp(FollowSpec spec, boolean recheck) {
         ZoneLink link = linkOf(spec);
         Bytes32 zone = link.address().id().hash();

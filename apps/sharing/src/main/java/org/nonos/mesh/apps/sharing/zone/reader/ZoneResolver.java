@@ -230,6 +230,11 @@ public final class ZoneResolver {
         return network.heldBack(found.isolation());
     }
 
+    /** Returns whether a lookup's answers may at present be waiting on a slow line. */
+    public boolean isLineSlow() {
+        return network.isLineSlow();
+    }
+
     /** The highest head that a lookup has found. */
     public Optional<ZoneHead> stored(Bytes32 zone) {
         return highest.get(zone).filter(it -> it.isIn(context.realm()));

@@ -66,6 +66,7 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
     public Optional<ZoneHead> peek(ZoneId zone, NodeId node) {
         ParallelRequest request = send(new ZoneRequest.GetHead(zone, Bytes32.ZERO), List.of(node), List.of());
         return request.next(PEEK_MILLIS)
+                .or(() -> network.isLineSlow() ? request.next(TIMEOUT_MILLIS) : Optional.empty())
                 .flatMap(ParallelRequest.Outcome::reply)
                 .flatMap(it -> answerOf(it, zone, Optional.empty()))
                 .map(HeadAnswers.NodeAnswer::head);

@@ -2,7 +2,10 @@ package org.nonos.mesh.apps.sharing.zone.remote;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -29,6 +32,9 @@ final class ParallelRequest {
     private final Mailbox<Outcome> outcomes;
     private final Set<NodeId> asked = new HashSet<>();
     private final Set<NodeId> awaited = new HashSet<>();
+    /** Holds the nodes that may be asked a second time. */
+    private final Map<NodeId, Destination> askedOnce = new HashMap<>();
+
     private long endMillis = Long.MAX_VALUE;
 
     ParallelRequest(ZoneContext context, ZoneNetwork network, Isolation isolation, ZoneRequest request) {
@@ -40,16 +46,19 @@ final class ParallelRequest {
         this.startMillis = context.steadyMillis();
     }
 
-    /** Each node is asked once. */
+    /** Each node is asked once, or twice if the line is slow and the first attempt brings no reply. */
     void ask(Collection<NodeId> nodes, Function<NodeId, Destination> as) {
         for (NodeId node : nodes) {
             if (asked.add(node)) {
                 awaited.add(node);
-                context.executor()
-                        .execute(
-                                () -> outcomes.put(new Outcome(node, network.ask(as.apply(node), isolation, request))));
+                askedOnce.put(node, as.apply(node));
+                send(node, as.apply(node));
             }
         }
+    }
+
+    private void send(NodeId node, Destination destination) {
+        context.executor().execute(() -> outcomes.put(new Outcome(node, network.ask(destination, isolation, request))));
     }
 
     /** Waiting ends at the latest so long after the start. */
@@ -76,6 +85,14 @@ final class ParallelRequest {
         Optional<Outcome> next = outcomes.take(dueMillis - context.steadyMillis());
         while (next.isEmpty() && network.isLineSlow() && context.steadyMillis() < latestMillis) {
             next = outcomes.take(Math.min(Intervals.SECOND, latestMillis - context.steadyMillis()));
+        }
+        Optional<NodeId> again = next.filter(it -> it.reply().isEmpty() && network.isLineSlow())
+                .map(Outcome::node)
+                .filter(askedOnce::containsKey);
+        if (again.isPresent()) {
+            // Circuits that share a slow line can all miss their deadline together.
+            send(again.get(), Objects.requireNonNull(askedOnce.remove(again.get())));
+            return next(timeoutMillis);
         }
         next.ifPresent(it -> awaited.remove(it.node()));
         return next;

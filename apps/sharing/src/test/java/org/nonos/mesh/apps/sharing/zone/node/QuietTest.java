@@ -17,6 +17,7 @@ import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
 import org.nonos.mesh.apps.sharing.zone.reader.FoundZone;
 import org.nonos.mesh.apps.sharing.zone.reader.LookupMode;
+import org.nonos.mesh.apps.sharing.zone.remote.Destination;
 import org.nonos.mesh.apps.sharing.zone.remote.DirectChoice;
 import org.nonos.mesh.apps.sharing.zone.remote.Isolation;
 import org.nonos.mesh.zone.ZoneHead;
@@ -160,6 +161,22 @@ class QuietTest extends WithMesh {
         assertThat(sent.contains(first.head())).isEqualTo(sentAgain);
         owner.share("blog", SECOND);
         assertThat(follow(link).head()).isEqualTo(owner.owned(link).head());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 2"})
+    void aLookupOnASlowLineAsksASilentNodeTwice(boolean slow, int times) {
+        mirror.invite(owner, MB);
+        String link = owner.share("blog", FIRST);
+        mirror.online = false;
+        reader.onSlowLine = slow;
+        reader.sent.clear();
+
+        follow(link);
+
+        assertThat(reader.sent)
+                .filteredOn(it -> it.to().equals(new Destination.Mirror(mirror.id)))
+                .hasSize(times);
     }
 
     private FoundZone follow(String link) {
