@@ -1,5 +1,6 @@
 package org.nonos.mesh.apps.sharing.zone.remote;
 
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -7,6 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
@@ -16,11 +18,14 @@ import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
 import org.nonos.mesh.protocol.identity.NodeId;
 
-/** One request to several nodes at once, always over circuits. What is unanswered when the caller stops waiting goes on by itself. */
+/** One request to several nodes at once, always over circuits. What is unanswered when the caller stops waiting goes on by itself, unless a slow line has held it back. */
 final class ParallelRequest {
 
     /** While the line is slow, a wait lasts up to this many times as long. */
     private static final int SLOW_LINE_FACTOR = 4;
+
+    /** With more requests at once, no answer comes in time on a slow line, and the caller's retry queues behind them all. */
+    private static final int MAX_OPEN_ON_SLOW_LINE = 2;
 
     record Outcome(NodeId node, Optional<ZoneReply> reply) {}
 
@@ -30,10 +35,12 @@ final class ParallelRequest {
     private final ZoneRequest request;
     private final long startMillis;
     private final Mailbox<Outcome> outcomes;
-    private final Set<NodeId> asked = new HashSet<>();
+    private final Map<NodeId, Destination> asked = new HashMap<>();
     private final Set<NodeId> awaited = new HashSet<>();
-    /** Holds the nodes that may be asked a second time. */
-    private final Map<NodeId, Destination> askedOnce = new HashMap<>();
+    private final Set<NodeId> repeated = new HashSet<>();
+
+    /** Holds the awaited nodes whose request a slow line still holds back. */
+    private final Queue<NodeId> unsent = new ArrayDeque<>();
 
     private long endMillis = Long.MAX_VALUE;
 
@@ -49,16 +56,26 @@ final class ParallelRequest {
     /** Each node is asked once, or twice if the line is slow and the first attempt brings no reply. */
     void ask(Collection<NodeId> nodes, Function<NodeId, Destination> as) {
         for (NodeId node : nodes) {
-            if (asked.add(node)) {
+            if (asked.putIfAbsent(node, as.apply(node)) == null) {
                 awaited.add(node);
-                askedOnce.put(node, as.apply(node));
-                send(node, as.apply(node));
+                unsent.add(node);
             }
         }
+        sendUnsent();
     }
 
-    private void send(NodeId node, Destination destination) {
-        context.executor().execute(() -> outcomes.put(new Outcome(node, network.ask(destination, isolation, request))));
+    private void sendUnsent() {
+        boolean slow = network.isLineSlow();
+        // This node's own answer confirms nothing, and crosses its line twice.
+        if (slow && unsent.remove(context.self())) {
+            unsent.add(context.self());
+        }
+        while (!unsent.isEmpty() && (!slow || awaited.size() - unsent.size() < MAX_OPEN_ON_SLOW_LINE)) {
+            NodeId node = unsent.remove();
+            Destination destination = Objects.requireNonNull(asked.get(node));
+            context.executor()
+                    .execute(() -> outcomes.put(new Outcome(node, network.ask(destination, isolation, request))));
+        }
     }
 
     /** Waiting ends at the latest so long after the start. */
@@ -82,19 +99,34 @@ final class ParallelRequest {
         }
         long dueMillis = Math.min(endMillis, startMillis + timeoutMillis);
         long latestMillis = startMillis + SLOW_LINE_FACTOR * (dueMillis - startMillis);
-        Optional<Outcome> next = outcomes.take(dueMillis - context.steadyMillis());
+        Optional<Outcome> next = take(dueMillis);
         while (next.isEmpty() && network.isLineSlow() && context.steadyMillis() < latestMillis) {
-            next = outcomes.take(Math.min(Intervals.SECOND, latestMillis - context.steadyMillis()));
+            next = take(Math.min(context.steadyMillis() + Intervals.SECOND, latestMillis));
         }
-        Optional<NodeId> again = next.filter(it -> it.reply().isEmpty() && network.isLineSlow())
-                .map(Outcome::node)
-                .filter(askedOnce::containsKey);
-        if (again.isPresent()) {
+        if (next.isPresent()
+                && next.get().reply().isEmpty()
+                && network.isLineSlow()
+                && repeated.add(next.get().node())) {
             // Circuits that share a slow line can all miss their deadline together.
-            send(again.get(), Objects.requireNonNull(askedOnce.remove(again.get())));
+            unsent.add(next.get().node());
             return next(timeoutMillis);
         }
         next.ifPresent(it -> awaited.remove(it.node()));
         return next;
+    }
+
+    /** While requests are held back, each second shows whether the line has become fast. */
+    private Optional<Outcome> take(long untilMillis) {
+        while (context.steadyMillis() < untilMillis) {
+            sendUnsent();
+            if (unsent.isEmpty()) {
+                break;
+            }
+            Optional<Outcome> next = outcomes.take(Math.min(Intervals.SECOND, untilMillis - context.steadyMillis()));
+            if (next.isPresent()) {
+                return next;
+            }
+        }
+        return outcomes.take(untilMillis - context.steadyMillis());
     }
 }

@@ -5,19 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
 import org.nonos.mesh.apps.sharing.zone.reader.FoundZone;
 import org.nonos.mesh.apps.sharing.zone.reader.LookupMode;
-import org.nonos.mesh.apps.sharing.zone.remote.Destination;
 import org.nonos.mesh.apps.sharing.zone.remote.DirectChoice;
 import org.nonos.mesh.apps.sharing.zone.remote.Isolation;
 import org.nonos.mesh.zone.ZoneHead;
@@ -164,19 +165,35 @@ class QuietTest extends WithMesh {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 1", "true, 2"})
-    void aLookupOnASlowLineAsksASilentNodeTwice(boolean slow, int times) {
+    @ValueSource(booleans = {false, true})
+    void onlyOnASlowLineALookupOutlastsTheLossOfEveryFirstRequest(boolean slow) {
         mirror.invite(owner, MB);
         String link = owner.share("blog", FIRST);
-        mirror.online = false;
+        for (VirtualNode node : mesh.nodes.values()) {
+            node.tamper = _ -> {
+                node.tamper = UnaryOperator.identity();
+                return null;
+            };
+        }
         reader.onSlowLine = slow;
-        reader.sent.clear();
 
+        if (slow) {
+            assertThat(follow(link).head()).isEqualTo(owner.owned(link).head());
+        } else {
+            assertFails(ZoneFailure.Reason.UNREACHABLE, () -> follow(link));
+        }
+    }
+
+    @Test
+    void aLookupOnASlowLineAsksNoMoreNodesThanItsQuorumNeeds() {
+        inviteFive();
+        String link = settled();
         follow(link);
+        long onFastLine = takeCircuits(reader);
+        reader.onSlowLine = true;
 
-        assertThat(reader.sent)
-                .filteredOn(it -> it.to().equals(new Destination.Mirror(mirror.id)))
-                .hasSize(times);
+        assertThat(follow(link).head()).isEqualTo(owner.owned(link).head());
+        assertThat(takeCircuits(reader)).isLessThan(onFastLine);
     }
 
     private FoundZone follow(String link) {
