@@ -26,6 +26,7 @@ import org.nonos.mesh.apps.sharing.zone.node.NodeRoles;
 import org.nonos.mesh.apps.sharing.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
+import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
@@ -50,8 +51,12 @@ public class FollowConfiguration {
 
     @Bean
     NodeCapsules gatewayFollowedCapsules(
-            CapsuleClient capsules, FollowedSites sites, RequirementGuard guard, RunningTree running) {
-        return new NodeCapsules(capsules, sites, guard, running);
+            CapsuleClient capsules,
+            FollowedSites sites,
+            RequirementGuard guard,
+            RunningTree running,
+            SharedCircuits circuits) {
+        return new NodeCapsules(capsules, sites, guard, running, new SlowLookups(circuits::isLineSlow));
     }
 
     @Bean

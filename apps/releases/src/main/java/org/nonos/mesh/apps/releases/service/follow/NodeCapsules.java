@@ -63,13 +63,20 @@ public final class NodeCapsules implements CapsuleHost {
     private final RequirementGuard guard;
     private final RunningTree running;
     private final VolumeFolders folders;
+    private final SlowLookups lookups;
     /**
      * The kinds of the capsules that the runtime has accepted. Its settings last as long as this process, and asking it again each minute
      * would keep the sandbox of an idle program alive.
      */
     private final Map<Check, String> checked = Collections.synchronizedMap(new BoundedMap<>(MAX_CHECKED));
 
-    NodeCapsules(CapsuleClient capsules, FollowedSites sites, RequirementGuard guard, RunningTree running) {
+    NodeCapsules(
+            CapsuleClient capsules,
+            FollowedSites sites,
+            RequirementGuard guard,
+            RunningTree running,
+            SlowLookups lookups) {
+        this.lookups = lookups;
         this.capsules = capsules;
         this.sites = sites;
         this.guard = guard;
@@ -144,16 +151,19 @@ public final class NodeCapsules implements CapsuleHost {
 
     private CapsuleView manifest(FollowSpec spec, Bytes32 capsule) {
         return call(() -> capsules.find(capsule)
-                .orElseGet(() -> capsules.state()
-                        .findProof(ProofRequest.newBuilder()
-                                .setCapsuleId(ByteString.copyFrom(capsule.toArray()))
-                                .setAnnounced(spec.terms().listed())
-                                .build())));
+                .orElseGet(() -> lookups.repeat(
+                        () -> true,
+                        () -> capsules.state()
+                                .findProof(ProofRequest.newBuilder()
+                                        .setCapsuleId(ByteString.copyFrom(capsule.toArray()))
+                                        .setAnnounced(spec.terms().listed())
+                                        .build()))));
     }
 
     @Override
     public void fetch(FollowSpec spec, Bytes32 capsule, Optional<Bytes32> running, BooleanSupplier wanted) {
-        run(() -> startFetch(capsule, running, spec.terms().listed(), spec.direct())
+        run(() -> lookups.repeat(
+                        wanted, () -> startFetch(capsule, running, spec.terms().listed(), spec.direct()))
                 .ifPresent(transfer -> capsules.awaitFetch(transfer, wanted)));
     }
 
