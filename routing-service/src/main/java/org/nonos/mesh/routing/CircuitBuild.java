@@ -32,6 +32,9 @@ final class CircuitBuild {
     /** Whether that silence has been put down to its next relay. */
     boolean isOvertaken;
 
+    /** Whether one of its hops has answered late. */
+    boolean wasDelayed;
+
     int hopsDone;
     private int hopsProven;
     /** Holds the digest of the onion key under which each hop has answered. */

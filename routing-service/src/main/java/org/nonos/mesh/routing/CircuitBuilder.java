@@ -174,6 +174,8 @@ final class CircuitBuilder {
                 pace.hopAnswered(clocks.steadyMillis() - circuit.askedAtMillis, clocks.steadyMillis());
                 if (clocks.steadyMillis() - circuit.askedAtMillis < pace.quickMillis()) {
                     slow.wasQuick(circuit.nextHop());
+                } else {
+                    noteDelay(circuit, clocks);
                 }
                 evidence.answered(circuit.nextHop());
                 out.add(new RoutingEffect.InstallHop(handle, finished.keyMaterial()));
@@ -189,6 +191,13 @@ final class CircuitBuilder {
             case Decoded.Refused<CircuitHandshake.Finished>(String code, String ignored) ->
                 failed(circuit, BuildFailure.ofHop(code), true, clocks, out);
         };
+    }
+
+    private void noteDelay(CircuitBuild circuit, Clocks clocks) {
+        if (!circuit.wasDelayed && !circuit.isUntested && !pace.wasDelayedSince(circuit.askedAtMillis)) {
+            slow.delayedBuild(circuit.nextHop(), clocks.steadyMillis());
+        }
+        circuit.wasDelayed = true;
     }
 
     private Optional<BuildOutcome> built(CircuitBuild circuit, Clocks clocks, Effects<RoutingEffect> out) {
@@ -241,7 +250,10 @@ final class CircuitBuilder {
                 .flatMap(circuit -> failed(circuit, BuildFailure.of(CircuitEnd.TIMEOUT), true, clocks, out));
     }
 
-    /** Silence more often means a dead link than a slow one, so only a fetch, which may have no other holder, waits longer for it at once. Other requests do so on a retry, because each handshake that is given up costs the slow line two cells. */
+    /**
+     * Silence more often means a dead link than a slow one, so only a fetch, which may have no other holder, waits longer for it at once.
+     * Other requests do so on a retry, because each handshake that is given up costs the slow line two cells.
+     */
     private long timeoutMillis(CircuitBuild circuit, long hopMillis, Clocks clocks) {
         NodeId last = circuit.path.destination();
         boolean isRetry = circuit.request.filter(it -> it.attempts > 1).isPresent();
@@ -302,6 +314,7 @@ final class CircuitBuilder {
         boolean ownDelay = timedOut && pace.wasDelayedSince(circuit.askedAtMillis);
         if (timedOut) {
             pace.timedOut(ownDelay, clocks.steadyMillis());
+            noteDelay(circuit, clocks);
             if (circuit.awaitsDestination()
                     && !circuit.isUntested
                     && !ownDelay

@@ -108,6 +108,10 @@ final class CircuitRequests {
                 clocks.steadyMillis() + limits.acquireMillis(),
                 clocks.steadyMillis() + Math.min(PATIENCE_MILLIS, limits.hopMillis()));
         request.prolonged = slow.isProbedAsSlow(path.destination(), clocks);
+        // In an open mesh, a guard could steer paths by making the relays behind it look slow.
+        slow.relayToSpare(clocks.steadyMillis())
+                .filter(relay -> rule.isClosed() && Detours.serve(request) && !relay.equals(path.destination()))
+                .ifPresent(request.failedAt::add);
         waiting.add(request);
         if (purpose == CircuitPurpose.DIRECT) {
             paths.toDial(path.destination())

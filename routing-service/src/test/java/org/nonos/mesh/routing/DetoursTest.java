@@ -7,6 +7,7 @@ import static org.nonos.mesh.routing.MiniMesh.id;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,10 @@ class DetoursTest {
     private final MiniMesh mesh = new MiniMesh(4, 3);
 
     private void ask(long request, Secrecy secrecy) {
+        ask(mesh, request, secrecy);
+    }
+
+    private static void ask(MiniMesh mesh, long request, Secrecy secrecy) {
         mesh.give(
                 0,
                 new RoutingInput.AcquireSet(
@@ -40,6 +45,10 @@ class DetoursTest {
     }
 
     private List<List<NodeId>> paths() {
+        return paths(mesh);
+    }
+
+    private static List<List<NodeId>> paths(MiniMesh mesh) {
         return mesh.lentSets(0).stream()
                 .map(set -> set.legs().getFirst().path().hops())
                 .toList();
@@ -164,6 +173,31 @@ class DetoursTest {
         mesh.pass(30_000);
 
         assertThat(mesh.effects(0, RoutingEffect.CreateOrigin.class)).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, NAMED, false", "false, NAMED, true", "true, HIDDEN, true"})
+    void onlyAClosedMeshSparesASlowRelay(boolean closed, Secrecy secrecy, boolean usedAgain) {
+        MiniMesh five = new MiniMesh(5, 3);
+        five.give(0, new RoutingInput.MeshClosed(closed));
+        ask(five, 0, secrecy);
+        NodeId guard = paths(five).getFirst().getFirst();
+        five.chargeHandshakes(
+                IntStream.range(0, 5)
+                        .filter(it -> id(it).equals(guard))
+                        .findFirst()
+                        .orElseThrow(),
+                1_050);
+        five.give(0, new RoutingInput.LineSlow());
+        ask(five, 1, secrecy);
+        five.pass(8_000);
+
+        five.give(0, new RoutingInput.LineSlow());
+        ask(five, 2, secrecy);
+        five.pass(9_000);
+
+        assertThat(paths(five)).hasSize(3).allSatisfy(path -> assertThat(path).hasSize(3));
+        assertThat(paths(five).getLast().contains(guard)).isEqualTo(usedAgain);
     }
 
     @Test

@@ -34,6 +34,10 @@ public final class ShortPathRule {
         this.closed = closed;
     }
 
+    public boolean isClosed() {
+        return closed;
+    }
+
     /** Returns whether work of this kind takes the longest path that exists, whatever this node has known. */
     public boolean goesOn(Secrecy secrecy) {
         return switch (shortening) {
@@ -84,7 +88,8 @@ public final class ShortPathRule {
                         + "hidden services and anonymous receipts, which a node also makes by itself, take no shorter one."
                         + " To go on without that protection,"
                         + " use a service that is exposed with --public, or set " + setting + "=true."
-                : cause + "anonymous work takes no shorter one in an open mesh. To go on under this node's name, fetch"
-                        + " or follow with --listed, or set " + setting + "=true.";
+                : cause + "anonymous work takes no shorter one in an open mesh. Set " + setting
+                        + "=true on this node to go on with less anonymity."
+                        + " The commands mesh capsule fetch and mesh follow also go on with --listed, under this node's name.";
     }
 }
