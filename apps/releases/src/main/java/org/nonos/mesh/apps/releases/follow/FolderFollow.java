@@ -124,9 +124,13 @@ final class FolderFollow extends LabelFollow {
         byte[] digests = new byte[0];
         try {
             switch (request) {
-                case WriterRequest.Advance() ->
+                case WriterRequest.Advance() -> {
                     millis = driver.advance(
                             it -> it.step() != Work.Step.INSPECT && it.step() != Work.Step.LOOK_UP && handed.add(it));
+                    handed.stream()
+                            .filter(it -> it.step() == Work.Step.PREPARE)
+                            .forEach(it -> findManifest(it.release().capsule()));
+                }
                 case WriterRequest.Report(RolloutInput input) -> report(input);
                 case WriterRequest.LookUp(boolean expectsNoNews) -> lookUpNow(expectsNoNews);
                 case WriterRequest.Judge(Release release, boolean next) ->
@@ -172,6 +176,17 @@ final class FolderFollow extends LabelFollow {
                 Optional.empty(),
                 new byte[0],
                 parts.labels().readId());
+    }
+
+    /** The writer's own lookup is anonymous and brief, so it finds no private release where paths are short or the line is slow. */
+    private void findManifest(Bytes32 capsule) {
+        if (!subject.shared() && (spec.terms().listed() || parts.labels().isLineSlow())) {
+            try {
+                host.describe(spec, capsule);
+            } catch (RolloutFailure _) {
+                // The writer's lookup reports a release that cannot be found.
+            }
+        }
     }
 
     /** A follow that has become listed offers the copy that it has fetched before. */
