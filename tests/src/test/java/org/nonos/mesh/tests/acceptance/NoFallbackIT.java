@@ -64,6 +64,15 @@ class NoFallbackIT {
             assertThat(reader.mesh("follow", "stable.app", "-o", work.resolve("hidden"), "--once")
                             .refused())
                     .contains(WHY, "--listed");
+            reader.mesh("follow", "stable.app", "-o", work.resolve("listed"), "--listed", "--keep")
+                    .done();
+            await().atMost(TestMesh.LIMIT)
+                    .untilAsserted(
+                            () -> assertThat(work.resolve("listed/version")).hasContent("2"));
+            // The release is now at hand, but no other node can confirm the label to a hidden follow.
+            assertThat(reader.mesh("follow", "stable.app", "-o", work.resolve("hidden"), "--once")
+                            .refused())
+                    .contains("there may be a newer version", WHY);
             reader.mesh("seed", "stable.app", "--follow").done();
             assertThat(reader.client().send(FollowApi.show("stable.app")).running())
                     .extracting("version")

@@ -55,6 +55,7 @@ public final class ReadSession implements AutoCloseable {
     private @Nullable TemporaryNode temporary;
     private @Nullable NodeClient client;
     private @Nullable OnDemandNode running;
+    private @Nullable Thread pathNotice;
 
     /** An owner without other peers sets its service up only once the reader is there. */
     private boolean awaitsOwner;
@@ -176,6 +177,10 @@ public final class ReadSession implements AutoCloseable {
     private Answer<ReadJson> find() throws IOException, InterruptedException {
         if (!connect()) {
             return openAsNewcomer(target.text());
+        }
+        // A follow's status has the reason.
+        if (!following && pathNotice == null) {
+            pathNotice = PathNotice.start(own.connector());
         }
         try {
             Answer<ReadJson> read = lookUpInOwnMesh();
@@ -329,6 +334,9 @@ public final class ReadSession implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        if (pathNotice != null) {
+            pathNotice.interrupt();
+        }
         use(null);
         stopTemporary();
         if (running != null) {

@@ -24,6 +24,7 @@ import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.follow.FolderRollout;
 import org.nonos.mesh.ctl.follow.FolderTerms;
 import org.nonos.mesh.ctl.get.DialConsent;
+import org.nonos.mesh.ctl.get.PathNotice;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.job.Job;
@@ -214,7 +215,11 @@ public final class FollowCommand implements Callable<Integer> {
         }
         if (once && !confirmed) {
             throw new CtlFailure(
-                    ExitCode.TRY_LATER, RolloutFailure.unconfirmed().sentence());
+                    ExitCode.TRY_LATER,
+                    RolloutFailure.unconfirmed().sentence()
+                            + PathNotice.reasonAt(node.own().connector())
+                                    .map(it -> " " + it)
+                                    .orElse(""));
         }
     }
 
