@@ -55,6 +55,7 @@ final class Lookup {
     private final Optional<AccessKey> key;
     private final boolean announced;
     private final Deque<NodeId> unasked;
+    private final Optional<NodeId> first;
     private final Set<NodeId> met;
     private final Sessions sessions;
     private final PrivateIntake intake;
@@ -67,6 +68,7 @@ final class Lookup {
     private int lists;
     private int denials;
     private boolean answered;
+    private boolean awaitsFirst;
     private Optional<String> heldBack = Optional.empty();
 
     /**
@@ -88,6 +90,7 @@ final class Lookup {
         this.announced = announced;
         this.key = key;
         this.met = new HashSet<>(without);
+        this.first = nodes.stream().findFirst();
         this.unasked = new ArrayDeque<>(nodes);
         this.sessions = sessions;
         this.intake = intake;
@@ -97,6 +100,9 @@ final class Lookup {
 
     /** @return false once it is over */
     boolean advance(long nowMillis, Effects<StateEffect> out) {
+        if (nowMillis < deadlineMillis) {
+            awaitsFirst = first.filter(open::containsKey).isPresent();
+        }
         // Denials do not cut short a reply that is on its way: liars are quick.
         boolean nobodyLeft = unasked.isEmpty() || denials >= DENIALS;
         if (lists >= (key.isPresent() ? 1 : HOLDER_LISTS)
@@ -127,6 +133,11 @@ final class Lookup {
 
     boolean wasAnswered() {
         return answered;
+    }
+
+    /** Returns whether the time has run out while the likely holder of a private capsule had neither answered nor proved unreachable. */
+    boolean wasCutShort() {
+        return key.isPresent() && lists == 0 && awaitsFirst;
     }
 
     /** Returns routing's explanation if a node could not be asked because its path would have been too short. */

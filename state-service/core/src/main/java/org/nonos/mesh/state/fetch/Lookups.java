@@ -43,6 +43,9 @@ public final class Lookups {
     /** Each further node needs another circuit. After lookups that nobody has answered, the next ones therefore widen more slowly. */
     private static final Backoff WIDENING = new Backoff(1_500, 4_000);
 
+    private static final String SLOW_HOLDER =
+            "The node that has this release has not answered yet, and its line may be slow; try again in ten seconds.";
+
     private final NodeId self;
     private final Catalogue catalogue;
     private final RecordIntake intake;
@@ -195,9 +198,12 @@ public final class Lookups {
         new LinkedHashMap<>(running).forEach((capsuleId, lookup) -> {
             if (!lookup.advance(nowMillis, out)) {
                 running.remove(capsuleId);
-                lookup.heldBack()
-                        .filter(_ -> catalogue.manifest(capsuleId) == null)
-                        .ifPresent(why -> refuseWaiting(capsuleId, why, out));
+                if (catalogue.manifest(capsuleId) == null) {
+                    lookup.heldBack().ifPresent(why -> refuseWaiting(capsuleId, Reply.Why.NOT_HELD, why, out));
+                    if (lookup.wasCutShort()) {
+                        refuseWaiting(capsuleId, Reply.Why.BUSY, SLOW_HOLDER, out);
+                    }
+                }
                 if (lookup.hasOpened()) {
                     freshUntilMillis.put(capsuleId, nowMillis + FRESH_MILLIS);
                 }
@@ -218,11 +224,11 @@ public final class Lookups {
     }
 
     /** The capsule may well exist, so its askers must not hear that it is unknown. */
-    private void refuseWaiting(Bytes32 capsuleId, String why, Effects<StateEffect> out) {
+    private void refuseWaiting(Bytes32 capsuleId, Reply.Why why, String sentence, Effects<StateEffect> out) {
         List<StateInput.NeedsManifest<?>> refused =
                 waiting.stream().filter(it -> it.capsuleId().equals(capsuleId)).toList();
         waiting.removeAll(refused);
-        refused.forEach(request -> refuse(request, Reply.Why.NOT_HELD, why, out));
+        refused.forEach(request -> refuse(request, why, sentence, out));
     }
 
     private static <A> void refuse(

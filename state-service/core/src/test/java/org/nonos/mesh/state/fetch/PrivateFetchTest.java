@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.WithdrawalName;
@@ -21,8 +23,10 @@ import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.FetchOptions;
+import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.catalogue.CatalogueTables;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.message.StreamCodec;
@@ -135,6 +139,19 @@ class PrivateFetchTest {
                 .singleElement()
                 .matches(it ->
                         Holder.decode(it).asOptional().orElseThrow().capsuleId().equals(KEY.alias(release)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, BUSY", "false, NOT_FOUND"})
+    void aSourceThatHasNotAnsweredInTimeIsWorthAnotherTry(boolean silent, Reply.Why why) {
+        publisher.silent = silent;
+        List<Reply<TransferInfo>> replies = new ArrayList<>();
+
+        follower.step(new StateInput.Hint(silent ? KEY : OTHER_KEY, Map.of(release, publisher.id()), _ -> true));
+        follower.step(new StateInput.Fetch(release, FetchOptions.DEFAULT, true, replies::add));
+        mesh.run(10_000);
+
+        assertThat(replies).singleElement().extracting("why").isEqualTo(why);
     }
 
     @Test
