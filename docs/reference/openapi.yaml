@@ -2593,6 +2593,13 @@ paths:
         schema:
           type: boolean
           default: false
+      - name: listed
+        in: query
+        description: Works like `follow`, for a follow that names its node. With too few relays, the lookup takes a shorter path.
+        required: false
+        schema:
+          type: boolean
+          default: false
       requestBody:
         content:
           application/json:

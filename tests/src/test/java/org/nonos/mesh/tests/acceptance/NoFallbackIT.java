@@ -66,9 +66,7 @@ class NoFallbackIT {
                     .contains(WHY, "--listed");
             reader.mesh("follow", "stable.app", "-o", work.resolve("listed"), "--listed", "--keep")
                     .done();
-            await().atMost(TestMesh.LIMIT)
-                    .untilAsserted(
-                            () -> assertThat(work.resolve("listed/version")).hasContent("2"));
+            assertThat(work.resolve("listed/version")).hasContent("2");
             // The release is now at hand, but no other node can confirm the label to a hidden follow.
             assertThat(reader.mesh("follow", "stable.app", "-o", work.resolve("hidden"), "--once")
                             .refused())

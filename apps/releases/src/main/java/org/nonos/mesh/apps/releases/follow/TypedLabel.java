@@ -38,7 +38,7 @@ public final class TypedLabel implements LabelSource {
     @Override
     public Lookup lookUp(FollowSpec spec, boolean recheck) {
         NameLookup lookup = new NameLookup(link -> spec.terms().listed()
-                ? ZoneLabels.find(roles, link, true, recheck)
+                ? roles.lookup().followed().findLabel(link, true, recheck)
                 : roles.lookup()
                         .find(
                                 link,

@@ -7,7 +7,6 @@ import org.nonos.mesh.apps.releases.report.ReportedLabel;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.node.NodeRoles;
 import org.nonos.mesh.apps.sharing.zone.reader.FoundZone;
-import org.nonos.mesh.apps.sharing.zone.remote.Isolation;
 import org.nonos.mesh.apps.sharing.zone.store.CarriedHeads;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.rollout.Sighting;
@@ -85,7 +84,7 @@ public record ZoneLabels(NodeRoles roles, ReportService reports) implements Labe
     public Lookup lookUp(FollowSpec spec, boolean recheck) {
         ZoneLink link = linkOf(spec);
         Bytes32 zone = link.address().id().hash();
-        FoundZone found = find(roles, link, spec.terms().listed(), recheck);
+        FoundZone found = roles.lookup().followed().findLabel(link, spec.terms().listed(), recheck);
         boolean own = roles.owned()
                 .find(zone)
                 .filter(it -> it.head().equals(found.head()))
@@ -103,13 +102,6 @@ public record ZoneLabels(NodeRoles roles, ReportService reports) implements Labe
                 .wasReceivedWithin(
                         found.head(),
                         CarriedHeads.CONFIRMED_MILLIS + spec.delay().maxMillis());
-    }
-
-    static FoundZone find(NodeRoles roles, ZoneLink link, boolean listed, boolean recheck) {
-        // A public fetch can reveal whose lookup preceded it, so listed follows have their own circuits.
-        Isolation isolation =
-                Isolation.ofFollow("follow", link.address().id().hash(), listed).withVanguards();
-        return roles.lookup().followed().find(link, false, isolation, recheck);
     }
 
     /** Passes the result of a wait on, and has the next lookup begin at the node that has announced a newer head. */

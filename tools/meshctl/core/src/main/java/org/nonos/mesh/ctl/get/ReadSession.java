@@ -52,6 +52,7 @@ public final class ReadSession implements AutoCloseable {
     private String newcomerText = "";
     private boolean following;
     private boolean recheck;
+    private boolean listed;
     private @Nullable TemporaryNode temporary;
     private @Nullable NodeClient client;
     private @Nullable OnDemandNode running;
@@ -82,6 +83,11 @@ public final class ReadSession implements AutoCloseable {
                     "--direct reads from a link's mirror, and a capsule has none; leave it out, or fetch it in public with mesh capsule fetch --direct");
         }
         direct = chosen;
+    }
+
+    /** @param chosen whether the follow names its node anyway, so that its lookups need not wait for a path with two relays */
+    public void chooseListed(boolean chosen) {
+        listed = chosen;
     }
 
     /** Has the bar of a download say why it is slow, and returns it. */
@@ -267,7 +273,9 @@ public final class ReadSession implements AutoCloseable {
 
     private Answer<ReadJson> lookUp(String text) {
         Answer<ReadJson> answer = client().exchange(
-                        following ? ReadApi.follow(text, direct, recheck) : ReadApi.open(text, stale, whole, direct));
+                        following
+                                ? ReadApi.follow(text, direct, recheck).query("listed", listed, false)
+                                : ReadApi.open(text, stale, whole, direct));
         String mirror = answer.value().directMirror();
         if (mirror != null) {
             noteRoute("reading directly: the mirror " + PeerText.plain(mirror) + " sees who reads this");

@@ -252,6 +252,7 @@ public final class FollowCommand implements Callable<Integer> {
     private void lookUp(ReadTarget target) throws IOException, InterruptedException {
         try (ReadSession session = new ReadSession(node.own(), target, false, false, consent)) {
             session.chooseDirect(direct.chosen);
+            session.chooseListed(updates.listed && target.hasLabels());
             session.openFollowed(false);
         }
     }
@@ -398,6 +399,7 @@ public final class FollowCommand implements Callable<Integer> {
         try (FollowedFolder folder = openFolder();
                 ReadSession session = new ReadSession(node.own(), target, false, false, consent)) {
             session.chooseDirect(direct.chosen);
+            session.chooseListed(updates.listed && target.hasLabels());
             disk.remember(folder);
             try {
                 folder.recover();

@@ -22,6 +22,9 @@ public record DirectLookup(NodeId self, ZoneResolver resolver, DirectTable table
     }
 
     public FoundZone find(ZoneLink link, boolean stale, DirectChoice choice, LookupMode mode) {
+        if (mode == LookupMode.LISTED) {
+            return followed.findLabel(link, true, false);
+        }
         Set<NodeId> remembered = table.remembered();
         if (choice == DirectChoice.CIRCUITS || (choice == DirectChoice.REMEMBERED && remembered.isEmpty())) {
             return lookUp(link, stale, ZoneResolver.ROLE, mode);

@@ -71,6 +71,13 @@ public final class FollowedZones {
         return next.zone();
     }
 
+    /** Looks up the zone of a followed label. A public fetch can reveal whose lookup preceded it, so listed follows have their own circuits. */
+    public FoundZone findLabel(ZoneLink link, boolean listed, boolean recheck) {
+        Isolation isolation =
+                Isolation.ofFollow("follow", link.address().id().hash(), listed).withVanguards();
+        return find(link, false, isolation, recheck);
+    }
+
     /** Notes that this node has announced a newer head, so that the next lookup reads that head only once. */
     public void expectNewsAt(Destination announcer, Isolation isolation) {
         Optional<NodeId> node = switch (announcer) {

@@ -6,5 +6,7 @@ public enum LookupMode {
     /** Lookup, download and wait use vanguards. */
     FOLLOW,
     /** Like {@link #FOLLOW}, and one node's word that nothing has changed is enough. */
-    RECHECK
+    RECHECK,
+    /** Like {@link #FOLLOW}, over the circuits of a follow that names its node, which may be short. */
+    LISTED
 }

@@ -26,6 +26,7 @@ record OpenRead(ReaderService reader) {
             @RequestParam(required = false) @Nullable Boolean direct,
             @RequestParam(defaultValue = "false") boolean follow,
             @RequestParam(defaultValue = "false") boolean recheck,
+            @RequestParam(defaultValue = "false") boolean listed,
             @RequestBody TargetJson body) {
         if (whole && Boolean.TRUE.equals(direct)) {
             throw CallFailure.badRequest(
@@ -35,7 +36,8 @@ record OpenRead(ReaderService reader) {
         }
         DirectChoice choice = whole ? DirectChoice.CIRCUITS : DirectChoice.of(direct);
         LookupMode full = follow ? LookupMode.FOLLOW : LookupMode.SINGLE;
-        LookupMode mode = recheck ? LookupMode.RECHECK : full;
+        LookupMode hidden = recheck ? LookupMode.RECHECK : full;
+        LookupMode mode = listed ? LookupMode.LISTED : hidden;
         return ZoneCalls.call(() -> switch (reader.open(ZoneCalls.text(body), stale, whole, choice, mode)) {
             case ReaderService.Opened.Files(ReadTable.Read read) ->
                 ReadMapper.of(read, reader.reads().confirmedTimeMillis());
