@@ -42,7 +42,11 @@ record Fault(String effect, Theme theme, String file, String guard, String repla
                         "foreign && choice == Choice.NONE",
                         "false"),
                 new Fault(
-                        "a wrong clock deletes", Theme.ACCIDENTS, ZONES + "ClockCheck", "confirmed ? wall : 0", "wall"),
+                        "a wrong clock deletes",
+                        Theme.ACCIDENTS,
+                        "libs/protocol/src/main/java/org/nonos/mesh/protocol/clock/ClockCheck",
+                        "confirms(now) || assumed",
+                        "true"),
                 new Fault(
                         "an offline withdrawal is called done",
                         Theme.MIRRORS,

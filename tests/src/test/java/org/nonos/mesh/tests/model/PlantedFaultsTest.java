@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlantedFaultsTest {
     private static final String QUICK_FAULTS = "an exclusion is forgotten|Ctrl-C does not cancel";
     private static final List<String> RELOADED =
-            List.of("gateway", "apps", "install", "ctl", "zone.selection", "tests");
+            List.of("gateway", "apps", "install", "ctl", "zone.selection", "protocol.clock", "tests");
 
     @ParameterizedTest
     @MethodSource("org.nonos.mesh.tests.model.Fault#all")

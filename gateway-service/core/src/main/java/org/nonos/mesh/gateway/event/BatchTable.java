@@ -39,7 +39,7 @@ public final class BatchTable {
     private final Journal journal;
     private final NavigableMap<Long, Entry> byId = new TreeMap<>();
     private final NavigableSet<Entry> byAge =
-            new TreeSet<>(Comparator.comparingLong(Entry::bornAtMillis).thenComparingLong(Entry::lastId));
+            new TreeSet<>(Comparator.comparingLong(this::dateOf).thenComparingLong(Entry::lastId));
     private final Map<Topic, NavigableMap<Long, Feed>> feedsByRun = new LinkedHashMap<>();
     /** These feeds have no batches left. They are remembered so that no peer can bring their events again. */
     private final SequencedMap<FeedId, Feed> spent = new LinkedHashMap<>();
@@ -50,6 +50,7 @@ public final class BatchTable {
     private EstablishedNodes established = EstablishedNodes.NONE;
     private long undeliveredBytes;
     private int events;
+    private long highestOwnRun;
 
     BatchTable(NodeId self, EventLimits limits, Journal journal, Rows rows) {
         this.self = self;
@@ -61,7 +62,34 @@ public final class BatchTable {
                 .map(Feed::ofRow)
                 .sorted(Comparator.comparingLong(feed -> feed.id.run()))
                 .forEach(feed -> spent.put(feed.id, feed));
+        spent.keySet().forEach(this::noteRun);
         rows.after(BatchRows.INDEX, new byte[0], Integer.MAX_VALUE).forEach(row -> index(Entry.ofRow(row)));
+    }
+
+    private void noteRun(FeedId feed) {
+        if (feed.issuer().equals(self)) {
+            highestOwnRun = Math.max(highestOwnRun, feed.run());
+        }
+    }
+
+    /** Returns the highest run among this node's own feeds, including those that peers have brought back after a restore. */
+    long highestOwnRun() {
+        return highestOwnRun;
+    }
+
+    private long dateOf(Entry entry) {
+        return journal.clock().dateOf(entry.lastId(), entry.bornAtMillis());
+    }
+
+    /** Returns the time since the batch entered the mesh. */
+    long ageMillis(Entry entry) {
+        return journal.clock().ageMillis(entry.lastId(), entry.bornAtMillis());
+    }
+
+    /** Sorts the batches anew, after the journal's clock has changed their dates. */
+    void redate() {
+        byAge.clear();
+        byAge.addAll(byId.values());
     }
 
     void reserveFor(EstablishedNodes nodes) {
@@ -116,6 +144,7 @@ public final class BatchTable {
     private void index(Entry entry) {
         Feed feed = feed(entry.feed());
         if (feed.batches.isEmpty()) {
+            noteRun(feed.id);
             spent.remove(feed.id);
             feedsByRun.computeIfAbsent(feed.id.topic(), _ -> new TreeMap<>()).put(feed.id.run(), feed);
             feeds.count(feed.id.topic(), 1);
@@ -154,10 +183,15 @@ public final class BatchTable {
         return Objects.requireNonNull(feedsByRun.get(topic)).firstEntry().getValue();
     }
 
-    void expire(long wallMillis, List<Write> writes) {
-        while (!byAge.isEmpty() && byAge.first().bornAtMillis() < wallMillis - limits.retentionMillis()) {
-            evictOldest(feed(byAge.first().feed()), writes);
+    /** Evicts the batches whose time is over, and returns how many of their events were this node's own and had reached no peer. */
+    int expire(List<Write> writes) {
+        int undelivered = 0;
+        while (!byAge.isEmpty() && ageMillis(byAge.first()) > limits.retentionMillis()) {
+            Feed feed = feed(byAge.first().feed());
+            undelivered += isUndelivered(feed, feed.oldest()) ? feed.oldest().count() : 0;
+            evictOldest(feed, writes);
         }
+        return undelivered;
     }
 
     private void evictOldest(Feed feed, List<Write> writes) {

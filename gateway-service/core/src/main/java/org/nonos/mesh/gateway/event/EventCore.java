@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.event;
 
 import java.util.ArrayList;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
@@ -28,13 +29,12 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
         }
     }
 
-    private static final int RUN_RANDOM_BITS = 21;
-
     private final Journal journal;
     private final BatchTable table;
     private final EventExchange exchange;
     private final OwnFeeds ownFeeds;
     private long visibleId;
+    private Optional<ClockDoubt> clockDoubt = Optional.empty();
 
     public EventCore(
             HybridIdentity own,
@@ -47,14 +47,15 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
         this.journal = journal;
         this.table = new BatchTable(own.classical().nodeId(), limits, journal, rows);
         this.exchange = new EventExchange(own, table, new MissedFeeds(journal, rows), rows, mesh);
-        // The time orders the starts of a node, and the random part tells its copies apart.
-        long firstRun = (Math.max(1, now.wallMillis()) << RUN_RANDOM_BITS) + random.nextInt(1 << RUN_RANDOM_BITS);
-        this.ownFeeds = new OwnFeeds(own, firstRun, table, exchange, limits, mesh, now.steadyMillis());
+        this.ownFeeds = new OwnFeeds(own, random, table, exchange, limits, mesh, now.steadyMillis());
     }
 
     @Override
     public void step(EventInput input, Clocks clocks, Effects<EventEffect> out) {
         Step step = new Step(clocks, new ArrayList<>(), new ArrayList<>());
+        if (journal.turnTo(clocks)) {
+            table.redate();
+        }
         take(input, step);
         journal.complete(step.writes());
         if (!step.writes().isEmpty()) {
@@ -91,11 +92,23 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
             case EventInput.FrameIn it -> exchange.received(it.peer(), it.payload(), step);
             case EventInput.Tick it -> {
                 journal.damagedAt(it.damagedAtMillis());
-                journal.trim(step.wallMillis(), step.writes());
-                table.expire(step.wallMillis(), step.writes());
+                expire(step);
                 table.saveDeliveries(step.writes());
                 exchange.tick(step);
             }
+        }
+    }
+
+    private void expire(Step step) {
+        journal.trim(step.writes());
+        int undelivered = table.expire(step.writes());
+        if (undelivered > 0) {
+            step.effects().add(new EventEffect.ExpiredUndelivered(undelivered));
+        }
+        Optional<ClockDoubt> doubt = ClockDoubt.of(journal.clock(), step.wallMillis());
+        if (!doubt.equals(clockDoubt)) {
+            clockDoubt = doubt;
+            step.effects().add(new EventEffect.ClockDoubted(doubt));
         }
     }
 }

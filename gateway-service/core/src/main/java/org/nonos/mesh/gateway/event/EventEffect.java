@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.event;
 
 import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.protocol.core.Answered;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Durable;
@@ -25,6 +26,12 @@ public sealed interface EventEffect {
 
     /** Lets readers have the events up to this id. */
     record Visible(long id) implements EventEffect {}
+
+    /** So many of this node's own events have expired before any peer fetched them. */
+    record ExpiredUndelivered(int events) implements EventEffect {}
+
+    /** Says what speaks against the clock from now on. */
+    record ClockDoubted(Optional<ClockDoubt> doubt) implements EventEffect {}
 
     record Refused(String reason) implements EventEffect {}
 }

@@ -173,7 +173,7 @@ final class EventExchange {
                 break;
             }
             bytes += entry.bytes();
-            long ageSeconds = Math.clamp((step.wallMillis() - entry.bornAtMillis()) / 1_000, 0, Integer.MAX_VALUE);
+            long ageSeconds = Math.clamp(table.ageMillis(entry) / 1_000, 0, Integer.MAX_VALUE);
             BatchRows.encoded(rows, entry).ifPresent(encoded -> batches.add(new Aged(ageSeconds, encoded)));
         }
         charge(peer.served, bytes, step);

@@ -9,7 +9,7 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
  * Names the operator events of one topic that a node has sent between two of its starts. A restored or copied node thus never uses a
  * batch's number twice.
  *
- * @param run tells the issuer's starts apart, and usually rises with each
+ * @param run tells the issuer's starts apart, and rises with each unless the issuer has lost its journal
  */
 public record FeedId(Topic topic, long run) {
     /** The events of this run were stored without a batch's signatures, so they are not offered to peers. */

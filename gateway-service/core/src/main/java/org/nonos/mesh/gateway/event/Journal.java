@@ -13,6 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.nonos.mesh.protocol.clock.StoreClock;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.ByteReader;
@@ -46,6 +49,7 @@ public final class Journal {
 
     private final Rows rows;
     private final EventLimits limits;
+    private final StoreClock clock;
     private final NavigableMap<Long, Activity> inMemory = new TreeMap<>();
     private final Map<String, Long> losses = new HashMap<>();
     private final Map<String, Long> lostFromMemory = new HashMap<>();
@@ -58,8 +62,13 @@ public final class Journal {
     private byte[] trimmedKey = {};
     private long nextExpiryMillis = Long.MIN_VALUE;
 
-    /** @param lostAtStart are the types whose events the node cannot have recorded while it was stopped */
-    public Journal(Rows rows, EventLimits limits, Collection<String> lostAtStart, long wallMillis) {
+    /**
+     * @param lostAtStart are the types whose events the node cannot have recorded while it was stopped
+     * @param clockCheck says whether a reading of the clocks is confirmed
+     */
+    public Journal(
+            Rows rows, EventLimits limits, Collection<String> lostAtStart, Predicate<Clocks> clockCheck, Clocks now) {
+        this.clock = new StoreClock(rows, clockCheck);
         this.rows = rows;
         this.limits = limits;
         rows.after(LOSSES, new byte[0], Integer.MAX_VALUE)
@@ -71,9 +80,24 @@ public final class Journal {
             damagedAtMillis = in.i64();
             statePosition = in.bytes(in.remaining());
         });
-        lastId = Math.max(lastId, 1_000 * wallMillis);
+        lastId = Math.max(lastId, 1_000 * now.wallMillis());
         (totals.isPresent() ? lostAtStart : List.of(OTHER_JOURNAL)).forEach(subject -> lost(subject, lastId));
         firstIdOfRun = lastId + 1;
+        clock.turnTo(now, firstIdOfRun);
+    }
+
+    /** Returns the clock that gives the age of each event by its id. Only the core may use it. */
+    StoreClock clock() {
+        return clock;
+    }
+
+    /** Takes the time of a step, and returns whether the dates of stored events have changed. */
+    boolean turnTo(Clocks now) {
+        boolean redated = clock.turnTo(now, lastId() + 1);
+        if (redated) {
+            nextExpiryMillis = Long.MIN_VALUE;
+        }
+        return redated;
     }
 
     /** Topics share a bounded number of subjects, so a reader may be told of another topic's loss. */
@@ -155,16 +179,17 @@ public final class Journal {
     }
 
     /** Deletes the oldest activity that is too old, or exceeds the limit of bytes. */
-    void trim(long wallMillis, List<Write> writes) {
+    void trim(List<Write> writes) {
+        long nowMillis = clock.nowMillis();
         for (int page = 0;
-                page < MAX_TRIM_PAGES && (storedBytes > limits.journalBytes() || wallMillis >= nextExpiryMillis);
+                page < MAX_TRIM_PAGES && (storedBytes > limits.journalBytes() || nowMillis >= nextExpiryMillis);
                 page++) {
             List<Write> oldest = rows.after(ACTIVITY, trimmedKey, TRIM_ROWS);
-            nextExpiryMillis = wallMillis + limits.retentionMillis();
+            nextExpiryMillis = nowMillis + limits.retentionMillis();
             for (Write row : oldest) {
                 Activity activity = Activity.ofRow(valueOf(row));
-                nextExpiryMillis = activity.atMillis() + limits.retentionMillis();
-                if (storedBytes <= limits.journalBytes() && wallMillis < nextExpiryMillis) {
+                nextExpiryMillis = clock.dateOf(idOf(row.key()), activity.atMillis()) + limits.retentionMillis();
+                if (storedBytes <= limits.journalBytes() && nowMillis < nextExpiryMillis) {
                     return;
                 }
                 lost(activity.type(), idOf(row.key()));
@@ -178,8 +203,9 @@ public final class Journal {
         }
     }
 
-    /** Adds the totals and the new losses, if there are such losses or other writes. */
+    /** Adds the new losses and the clock's rows, and the totals if there are any writes. */
     synchronized void complete(List<Write> writes) {
+        clock.save(writes);
         unsavedLosses.forEach(subject ->
                 writes.add(Write.put(LOSSES, subject.getBytes(UTF_8), keyOf(losses.getOrDefault(subject, 0L)))));
         unsavedLosses.clear();

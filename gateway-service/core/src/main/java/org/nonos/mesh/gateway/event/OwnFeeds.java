@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import org.nonos.mesh.gateway.event.EventMessage.Span;
 import org.nonos.mesh.gateway.event.FeedId.Topic;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
@@ -21,8 +22,12 @@ final class OwnFeeds {
     private static final long UNDELIVERED_WAIT_MILLIS = 1_000;
     private static final int GOSSIPED_PER_SECOND = 2;
     private static final int GOSSIP_BURST = 16;
+    private static final int RUN_RANDOM_BITS = 21;
+    /** A later time than this one, in the year 2096, would leave too few bits for the runs that follow. */
+    private static final long MAX_RUN_MILLIS = 4_000_000_000_000L;
 
     private final HybridIdentity own;
+    private final RandomGenerator random;
     private final BatchTable table;
     private final EventExchange exchange;
     private final EventLimits limits;
@@ -33,7 +38,6 @@ final class OwnFeeds {
     /** A topic that is evicted from here begins a new feed. */
     private final Map<String, Span> lastBatches = new NewestMap<>(EventLimits.MAX_FEEDS);
 
-    private long nextRun;
     private long unsignedBytes;
 
     private static final class Unsigned {
@@ -43,14 +47,14 @@ final class OwnFeeds {
 
     OwnFeeds(
             HybridIdentity own,
-            long firstRun,
+            RandomGenerator random,
             BatchTable table,
             EventExchange exchange,
             EventLimits limits,
             EventCore.Surroundings mesh,
             long steadyMillis) {
         this.own = own;
-        this.nextRun = firstRun;
+        this.random = random;
         this.table = table;
         this.exchange = exchange;
         this.limits = limits;
@@ -97,11 +101,20 @@ final class OwnFeeds {
         unsigned.clear();
     }
 
+    /**
+     * Peers fetch a topic's lowest run first, so a new run must exceed the stored ones even if the clock was set back. The time does that
+     * for a node that has lost its journal, and the random part tells the copies of a node apart.
+     */
+    private long nextRun(Step step) {
+        long byClock = Math.clamp(step.wallMillis(), 1, MAX_RUN_MILLIS) << RUN_RANDOM_BITS;
+        return Math.max(byClock, table.highestOwnRun() + 1) + random.nextInt(1 << RUN_RANDOM_BITS);
+    }
+
     private void seal(String type, Unsigned batch, Step step) {
         Span last = lastBatches.get(type);
         FeedId feed = last != null
                 ? last.feed()
-                : new FeedId(new Topic(own.classical().nodeId(), type), nextRun++);
+                : new FeedId(new Topic(own.classical().nodeId(), type), nextRun(step));
         long number = last != null ? last.last() + 1 : 1;
         Span span = new Span(feed, number, number);
         lastBatches.put(type, span);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.nonos.mesh.protocol.clock.ClockCheck;
 
 /**
  * What a linked peer's clock says of this machine's, and the rule by which such votes correct the node's time.
@@ -29,6 +30,14 @@ public record ClockVote(String network, boolean dialled, long machineAheadMillis
         return settled(
                 agreed(voters).orElse(2 * near(voters, currentMillis) >= voters.size() ? currentMillis : 0),
                 currentMillis);
+    }
+
+    /** Returns whether half of the peers agree with the corrected time, whoever has dialled them. There must be a vote. */
+    public static boolean confirm(List<ClockVote> votes, long correctionMillis) {
+        long agreeing = votes.stream()
+                .filter(it -> Math.abs(it.machineAheadMillis - correctionMillis) < ClockCheck.TOLERANCE_MILLIS)
+                .count();
+        return 2 * agreeing >= votes.size();
     }
 
     private static long settled(long aheadMillis, long currentMillis) {

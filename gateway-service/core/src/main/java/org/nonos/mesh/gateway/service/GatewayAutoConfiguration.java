@@ -423,8 +423,7 @@ public class GatewayAutoConfiguration {
             Attachments gatewayAttachments,
             LocalChannels channels,
             Findings gatewayFindings) {
-        return new ClockService(
-                gatewayLinks, gatewayAttachments, channels.clock(), gatewayFindings, properties.correctClock());
+        return new ClockService(gatewayLinks, gatewayAttachments, channels, gatewayFindings, properties.correctClock());
     }
 
     @Bean

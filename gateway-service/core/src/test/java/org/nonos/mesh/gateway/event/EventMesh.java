@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.identity.TestIdentities;
+import org.nonos.mesh.protocol.clock.ClockCheck;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -44,6 +46,9 @@ final class EventMesh {
         final Set<Node> peers = new LinkedHashSet<>();
         Predicate<EventMessage> loses = _ -> false;
         long clockAheadMillis;
+        long sleptMillis;
+        int expiredUndelivered;
+        Optional<ClockDoubt> clockDoubt = Optional.empty();
         boolean savesTraffic;
         long receivedBytes;
         SendOutcome.Kind lastSent;
@@ -60,7 +65,9 @@ final class EventMesh {
 
         void restart() {
             List.copyOf(peers).forEach(peer -> unlink(this, peer));
-            journal = new Journal(disk, limits, List.of("link-up"), wallMillis());
+            ClockCheck check = new ClockCheck(this::wallMillis, this::steadyMillis, this::peersAgree);
+            clockDoubt = Optional.empty();
+            journal = new Journal(disk, limits, List.of("link-up"), check::confirms, clocks());
             core = new EventCore(
                     identity,
                     random,
@@ -68,12 +75,24 @@ final class EventMesh {
                     disk,
                     limits,
                     new EventCore.Surroundings(() -> closed, () -> savesTraffic),
-                    new Clocks(wallMillis(), 1_000 * elapsedMillis));
+                    clocks());
             tell(new EventInput.Tick(0));
         }
 
         long wallMillis() {
             return START_MILLIS + elapsedMillis + clockAheadMillis;
+        }
+
+        private long steadyMillis() {
+            return elapsedMillis - sleptMillis;
+        }
+
+        private Clocks clocks() {
+            return new Clocks(wallMillis(), 1_000 * steadyMillis());
+        }
+
+        private boolean peersAgree() {
+            return peers.stream().anyMatch(peer -> peer.clockAheadMillis == clockAheadMillis);
         }
 
         void tell(EventInput input) {
@@ -82,7 +101,7 @@ final class EventMesh {
         }
 
         private void step(EventInput input) {
-            core.step(input, new Clocks(wallMillis(), 1_000 * elapsedMillis), effect -> {
+            core.step(input, clocks(), effect -> {
                 switch (effect) {
                     case EventEffect.Persist it -> disk.write(it.writes());
                     case EventEffect.Answer<?> it -> it.deliver();
@@ -93,6 +112,8 @@ final class EventMesh {
                                         new EventInput.Gossiped(it.event().encode()))));
                     case EventEffect.SealSoon _ -> pending.add(() -> step(new EventInput.Seal()));
                     case EventEffect.Visible it -> visibleId = it.id();
+                    case EventEffect.ExpiredUndelivered it -> expiredUndelivered += it.events();
+                    case EventEffect.ClockDoubted it -> clockDoubt = it.doubt();
                     case EventEffect.Refused it -> refusals.add(it.reason());
                 }
             });

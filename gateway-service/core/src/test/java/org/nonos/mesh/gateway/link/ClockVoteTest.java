@@ -19,6 +19,16 @@ class ClockVoteTest {
     }
 
     @Test
+    void halfOfThePeersConfirmATimeThatIsWithinAnHourOfTheirs() {
+        ClockVote near = new ClockVote("", false, HOUR - 1);
+        ClockVote far = dialled("a", 5 * HOUR);
+
+        assertThat(ClockVote.confirm(List.of(near, far), 0)).isTrue();
+        assertThat(ClockVote.confirm(List.of(near, far, far), 0)).isFalse();
+        assertThat(ClockVote.confirm(List.of(near, far, far), 5 * HOUR)).isTrue();
+    }
+
+    @Test
     void moreThanTwoThirdsOfTheNetworksThatThisNodeDialledMoveItsTime() {
         assertThat(correction(0, dialled("a", HOUR), dialled("b", HOUR))).isEqualTo(HOUR);
         assertThat(correction(0, dialled("a", HOUR), dialled("b", HOUR), dialled("c", 0)))

@@ -240,6 +240,7 @@ public final class GatewayAttachment implements SmartLifecycle {
                 }
                 retryMillis = RETRIES.firstMillis();
                 channels.clock().correctBy(message.getWelcome().getClockOffsetMillis());
+                channels.clock().toldAgreed(message.getWelcome().getClockAgreed());
                 listener.onSavingTraffic(message.getWelcome().getSavingTraffic());
                 listener.onAttached(message.getWelcome().getIdentity());
             }
@@ -280,6 +281,7 @@ public final class GatewayAttachment implements SmartLifecycle {
             case FARES -> listener.onFares(FeeViews.count(message.getFares()));
             case MOVED -> listener.onMoved(message.getMoved());
             case CLOCK_OFFSET_MILLIS -> channels.clock().correctBy(message.getClockOffsetMillis());
+            case CLOCK_AGREED -> channels.clock().toldAgreed(message.getClockAgreed());
             case MESSAGE_NOT_SET -> LOG.debug("{}: empty message from the gateway", layer.id());
         }
     }

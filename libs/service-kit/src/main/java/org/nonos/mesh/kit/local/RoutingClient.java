@@ -1,7 +1,11 @@
 package org.nonos.mesh.kit.local;
 
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.local.shared.Empty;
@@ -21,6 +25,22 @@ public record RoutingClient(LocalChannels channels) {
                 observer -> RoutingGrpc.newStub(channels.to(Layer.ROUTING))
                         .watchStorers(Empty.getDefaultInstance(), ListParts.joiner(observer, StorersView::getMore)),
                 view -> listener.accept(storersOf(view)));
+    }
+
+    /** Returns those of the nodes whose records are current, or none while routing is down. This call blocks. */
+    public Set<NodeId> knownAmong(Set<NodeId> nodes) {
+        try {
+            return ListParts.join(RoutingGrpc.newBlockingStub(channels.to(Layer.ROUTING))
+                            .withDeadlineAfter(Duration.ofSeconds(10))
+                            .zoneNodes(Empty.getDefaultInstance()))
+                    .getNodesList()
+                    .stream()
+                    .map(node -> NodeId.of(node.getNodeId().toByteArray()))
+                    .filter(nodes::contains)
+                    .collect(Collectors.toUnmodifiableSet());
+        } catch (StatusRuntimeException _) {
+            return Set.of();
+        }
     }
 
     private static Storers storersOf(StorersView view) {

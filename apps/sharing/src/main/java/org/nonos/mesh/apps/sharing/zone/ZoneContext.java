@@ -3,6 +3,7 @@ package org.nonos.mesh.apps.sharing.zone;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import org.nonos.mesh.protocol.clock.ClockCheck;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.Realm;

@@ -58,6 +58,7 @@ public final class Attachments implements LinkListener {
     private final Map<Layer, LayerSubscription<LayerDown>> attached = new ConcurrentHashMap<>();
     private final Consumer<String> refusals;
     private volatile long clockOffsetMillis;
+    private volatile boolean clockAgreed;
     private volatile boolean savingTraffic;
     private volatile @Nullable LayerDown stance;
     private volatile @Nullable LayerDown bans;
@@ -80,6 +81,7 @@ public final class Attachments implements LinkListener {
                     .setWelcome(Welcome.newBuilder()
                             .setIdentity(identity.response())
                             .setSavingTraffic(savingTraffic)
+                            .setClockAgreed(clockAgreed)
                             .setClockOffsetMillis(clockOffsetMillis))
                     .build());
             standing.forEach(link -> attachment.must(up(link)));
@@ -280,6 +282,16 @@ public final class Attachments implements LinkListener {
             clockOffsetMillis = offsetMillis;
             toAll(LayerDown.newBuilder().setClockOffsetMillis(offsetMillis).build());
         });
+    }
+
+    /** Tells the layers whether the linked peers agree with this node's time of day, if that has changed. */
+    public void clockAgreed(boolean agreed, Links links) {
+        if (agreed != clockAgreed) {
+            links.snapshot(_ -> {
+                clockAgreed = agreed;
+                toAll(LayerDown.newBuilder().setClockAgreed(agreed).build());
+            });
+        }
     }
 
     /** Tells the layers, and those that attach later, whether the node is near its monthly traffic limit. */

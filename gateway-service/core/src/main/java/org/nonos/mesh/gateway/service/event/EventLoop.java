@@ -7,7 +7,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.gateway.event.EventCore;
 import org.nonos.mesh.gateway.event.EventEffect;
@@ -23,6 +22,7 @@ import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.GossipClient;
+import org.nonos.mesh.kit.local.NodeClock;
 import org.nonos.mesh.kit.loop.CoreLoop;
 import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.kit.loop.LayerLoop;
@@ -59,6 +59,7 @@ public final class EventLoop implements LinkListener, EffectHandler<EventEffect>
             "If this continues, check the speed and the free space of the disk.");
 
     private final Parts parts;
+    private final EventFindings findings;
     private final Journal journal;
     private final LayerLoop<EventInput, EventEffect> loop;
     private final Semaphore frameRoom = new Semaphore(MAX_WAITING_FRAME_BYTES);
@@ -75,23 +76,23 @@ public final class EventLoop implements LinkListener, EffectHandler<EventEffect>
             Links links,
             EventCore.Surroundings mesh,
             GossipClient gossip,
-            LongSupplier clock,
+            NodeClock clock,
             Refusals refusals,
             Findings findings,
             long answerMillis) {}
 
     EventLoop(Parts parts, RandomGenerator random) {
         this.parts = parts;
-        long wallMillis = parts.clock().getAsLong();
-        journal = new Journal(parts.store(), parts.limits(), EventBus.unseenWhileStopped(), wallMillis);
-        EventCore core = new EventCore(
-                parts.identity(),
-                random,
-                journal,
+        this.findings = new EventFindings(parts.findings());
+        Clocks now = new Clocks(parts.clock().getAsLong(), TimeUnit.NANOSECONDS.toMicros(System.nanoTime()));
+        journal = new Journal(
                 parts.store(),
                 parts.limits(),
-                parts.mesh(),
-                new Clocks(wallMillis, TimeUnit.NANOSECONDS.toMicros(System.nanoTime())));
+                EventBus.unseenWhileStopped(),
+                parts.clock().check()::confirms,
+                now);
+        EventCore core =
+                new EventCore(parts.identity(), random, journal, parts.store(), parts.limits(), parts.mesh(), now);
         LayerCore<EventInput, EventEffect> counting = (input, clocks, out) -> {
             if (input instanceof EventInput.FrameIn frame) {
                 frameRoom.release(costOf(frame.payload()));
@@ -199,6 +200,8 @@ public final class EventLoop implements LinkListener, EffectHandler<EventEffect>
                 parts.gossip().publish(GossipKind.OPERATOR_EVENT, it.event().encode(), _ -> {});
             case EventEffect.SealSoon _ -> tellSurely(new EventInput.Seal());
             case EventEffect.Visible it -> visibleId = it.id();
+            case EventEffect.ExpiredUndelivered it -> findings.expiredUndelivered(it.events());
+            case EventEffect.ClockDoubted it -> findings.clockDoubted(it.doubt());
             case EventEffect.Refused it -> parts.refusals().count(it.reason());
         }
     }

@@ -9,6 +9,7 @@ import org.nonos.mesh.gateway.service.attach.Attachments;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.NodeClock;
 import org.nonos.mesh.protocol.text.Plurals;
 
@@ -20,6 +21,7 @@ public final class ClockService {
     private final Links links;
     private final Attachments layers;
     private final NodeClock clock;
+    private final PeerClocks peers;
     private final Findings findings;
     private final boolean corrects;
     private long bootedAtMillis = bootedAtMillis();
@@ -27,12 +29,14 @@ public final class ClockService {
     private volatile Optional<Finding> trouble = Optional.empty();
 
     /** @param corrects false: a wrong clock is only told of */
-    public ClockService(Links links, Attachments layers, NodeClock clock, Findings findings, boolean corrects) {
+    public ClockService(Links links, Attachments layers, LocalChannels channels, Findings findings, boolean corrects) {
         this.links = links;
         this.layers = layers;
-        this.clock = clock;
+        this.clock = channels.clock();
+        this.peers = new PeerClocks(links, channels);
         this.findings = findings;
         this.corrects = corrects;
+        clock.compareWith(peers::agree);
     }
 
     /** Moves when the clock is set or the machine sleeps. */
@@ -56,6 +60,8 @@ public final class ClockService {
             links.clockCorrectedBy(next);
             layers.clockCorrected(next, links);
         }
+        peers.refresh();
+        layers.clockAgreed(peers.agree(), links);
         trouble = finding(votes);
         trouble.ifPresentOrElse(findings::raise, () -> findings.clear(CODE));
         return jumped;

@@ -45,7 +45,7 @@ class EventLoopTest {
                         null,
                         new EventCore.Surroundings(() -> true, () -> false),
                         new GossipClient(channels),
-                        System::currentTimeMillis,
+                        channels.clock(),
                         new Refusals(new SimpleMeterRegistry(), "gateway"),
                         new Findings(),
                         1_000),

@@ -6,7 +6,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.apps.sharing.service.zone.disk.ZoneDisk;
-import org.nonos.mesh.apps.sharing.zone.ClockCheck;
 import org.nonos.mesh.apps.sharing.zone.Repairs;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneEvent;
@@ -59,9 +58,7 @@ public class ZoneConfiguration {
             LocalChannels channels,
             SecureRandom gatewayRandom,
             ZoneThreads threads,
-            ZoneMetrics metrics,
-            Links links,
-            RingSource rings) {
+            ZoneMetrics metrics) {
         LongSupplier steady = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         return new ZoneContext(
                 identity.key(),
@@ -71,7 +68,7 @@ public class ZoneConfiguration {
                 gatewayRandom,
                 threads,
                 metrics::count,
-                new ClockCheck(channels.clock(), steady, new PeerClocks(links, rings, channels.clock())),
+                channels.clock().check(),
                 new Repairs());
     }
 
