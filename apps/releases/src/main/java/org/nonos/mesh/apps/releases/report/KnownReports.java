@@ -11,6 +11,7 @@ import java.util.Set;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
 import org.nonos.mesh.apps.sharing.zone.remote.ZoneConnection;
+import org.nonos.mesh.apps.sharing.zone.report.ReportDates;
 import org.nonos.mesh.apps.sharing.zone.report.ReportStore;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -36,6 +37,7 @@ final class KnownReports {
     }
 
     private final ReportKey key;
+    private final ReportDates dates;
     private final Map<Bytes32, ReportKey.Opened> newest = new HashMap<>();
     private final Map<NodeId, Progress> stores = new BoundedMap<>(MAX_STORES);
     private boolean full;
@@ -46,8 +48,9 @@ final class KnownReports {
     /** Names the store at which a reader waits, and what she asks there. */
     record Wait(NodeId store, ZoneRequest.AwaitReports request) {}
 
-    KnownReports(ReportKey key) {
+    KnownReports(ReportKey key, ReportDates dates) {
         this.key = key;
+        this.dates = dates;
     }
 
     /** Reads what is new at one store, and returns its last reply. */
@@ -75,7 +78,8 @@ final class KnownReports {
         for (SealedReport report : page.reports()) {
             Bytes32 slot = report.header().slot();
             ReportKey.Opened known = newest.get(slot);
-            if (known == null || known.header().atMillis() < report.header().atMillis()) {
+            if (known == null
+                    || dates.isNewer(report.header().atMillis(), known.header().atMillis())) {
                 key.open(report).ifPresent(this::add);
             }
             if (newest.containsKey(slot)) {
@@ -113,8 +117,11 @@ final class KnownReports {
         return was;
     }
 
+    /** Leaves out wrongly dated reports, because their servers would never fall silent. */
     synchronized List<ReportKey.Opened> all() {
-        return List.copyOf(newest.values());
+        return newest.values().stream()
+                .filter(it -> !dates.isWrong(it.header().atMillis()))
+                .toList();
     }
 
     /** Returns whether a report was dropped here for lack of room. */

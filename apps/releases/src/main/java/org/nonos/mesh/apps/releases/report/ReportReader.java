@@ -16,6 +16,7 @@ import org.nonos.mesh.apps.sharing.zone.remote.Destination;
 import org.nonos.mesh.apps.sharing.zone.remote.Isolation;
 import org.nonos.mesh.apps.sharing.zone.remote.ZoneConnection;
 import org.nonos.mesh.apps.sharing.zone.remote.ZoneNetwork;
+import org.nonos.mesh.apps.sharing.zone.report.ReportDates;
 import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
 import org.nonos.mesh.apps.sharing.zone.store.RowTable;
 import org.nonos.mesh.protocol.bound.BoundedMap;
@@ -38,6 +39,7 @@ public final class ReportReader {
 
     private final ZoneContext context;
     private final ZoneNetwork network;
+    private final ReportDates dates;
     private final ServerRoster roster;
     private final AcceptedNodes accepted;
     private final Map<ReportTopic, KnownReports> known = new BoundedMap<>(MAX_TOPICS);
@@ -48,7 +50,8 @@ public final class ReportReader {
     public ReportReader(ZoneContext context, ZoneNetwork network, RowTable.Source tables) {
         this.context = context;
         this.network = network;
-        this.roster = new ServerRoster(tables);
+        this.dates = new ReportDates(context);
+        this.roster = new ServerRoster(tables, dates);
         this.accepted = new AcceptedNodes(tables);
         this.forgotten = tables.open(
                 "forgotten-servers",
@@ -127,12 +130,16 @@ public final class ReportReader {
     private synchronized List<ReportKey.Opened> listed(ReportTopic topic, KnownReports reports) {
         Map<Bytes32, Long> hidden = forgotten.get(Bytes32.ZERO).orElse(Map.of());
         return roster.complete(
-                topic, reports.all(), it -> !it.hasLeft() && it.atMillis() > hidden.getOrDefault(it.slot(), 0L));
+                topic,
+                reports.all(),
+                it -> !it.hasLeft()
+                        && (!hidden.containsKey(it.slot())
+                                || dates.isNewer(it.atMillis(), hidden.getOrDefault(it.slot(), 0L))));
     }
 
     /** A full table is read afresh, because the stores may have deleted many of its reports since. */
     private synchronized KnownReports knownOf(ReportKey key) {
-        return known.compute(key.topic(), (_, old) -> old == null || old.isFull() ? new KnownReports(key) : old);
+        return known.compute(key.topic(), (_, old) -> old == null || old.isFull() ? new KnownReports(key, dates) : old);
     }
 
     private Optional<ZoneReply> readFrom(NodeId store, Isolation circuits, KnownReports reports) {

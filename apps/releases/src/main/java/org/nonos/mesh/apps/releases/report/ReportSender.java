@@ -21,6 +21,7 @@ import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
 import org.nonos.mesh.apps.sharing.zone.remote.Destination;
 import org.nonos.mesh.apps.sharing.zone.remote.Isolation;
 import org.nonos.mesh.apps.sharing.zone.remote.ZoneNetwork;
+import org.nonos.mesh.apps.sharing.zone.report.ReportDates;
 import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
 import org.nonos.mesh.apps.sharing.zone.store.RowTable;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -97,6 +98,7 @@ public final class ReportSender {
     }
 
     private final ZoneContext context;
+    private final ReportDates dates;
     private final ZoneNetwork network;
     private final Function<Bytes32, Optional<ZoneHead>> heads;
     private final Backoff heartbeatPauses;
@@ -114,6 +116,7 @@ public final class ReportSender {
             boolean metered,
             long installation) {
         this.context = context;
+        this.dates = new ReportDates(context);
         this.network = network;
         this.heads = heads;
         this.heartbeatPauses = metered ? METERED_HEARTBEATS : HEARTBEATS;
@@ -285,7 +288,7 @@ public final class ReportSender {
             sent = Optional.empty();
             sendToStores(seal(FAREWELL, 0), false);
             network.release(isolation());
-            boolean over = problem.isEmpty() || context.nowMillis() - left.leftAtMillis() > FAREWELL_MILLIS;
+            boolean over = problem.isEmpty() || context.confirmedMillis() - left.leftAtMillis() > FAREWELL_MILLIS;
             if (over) {
                 drop(left);
             }
@@ -293,7 +296,9 @@ public final class ReportSender {
         }
 
         private SealedReport seal(FollowerReport report, long untilMillis) {
-            long atMillis = Math.max(context.nowMillis(), sealedAtMillis + 1);
+            // After the clock was set back, stores would refuse dates that continue from the last report.
+            long atMillis =
+                    Math.max(context.nowMillis(), dates.isPostdated(sealedAtMillis + 1) ? 0 : sealedAtMillis + 1);
             sealedAtMillis = atMillis;
             return row.target()
                     .key()

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.message.Fields;
+import org.nonos.mesh.apps.sharing.zone.report.ReportDates;
 import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
 import org.nonos.mesh.apps.sharing.zone.store.RowTable;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -68,8 +69,10 @@ final class ServerRoster {
     }
 
     private final RowTable<List<Member>> rows;
+    private final ReportDates dates;
 
-    ServerRoster(RowTable.Source tables) {
+    ServerRoster(RowTable.Source tables, ReportDates dates) {
+        this.dates = dates;
         this.rows = tables.openConcealed(
                 "listed-servers",
                 new RowFormat<List<Member>>(
@@ -87,7 +90,7 @@ final class ServerRoster {
         List<Member> before = rows.get(topic.hash()).orElse(List.of());
         Map<Bytes32, ReportKey.Opened> bySlot = new LinkedHashMap<>();
         before.forEach(it -> bySlot.put(it.slot(), it.asSilent(topic)));
-        reports.forEach(it -> bySlot.merge(it.header().slot(), it, ServerRoster::newer));
+        reports.forEach(it -> bySlot.merge(it.header().slot(), it, this::newer));
         List<ReportKey.Opened> all =
                 bySlot.values().stream().filter(it -> listed.test(it.header())).toList();
         List<Member> after = all.stream()
@@ -101,8 +104,8 @@ final class ServerRoster {
         return all;
     }
 
-    private static ReportKey.Opened newer(ReportKey.Opened remembered, ReportKey.Opened read) {
-        return read.header().atMillis() >= remembered.header().atMillis() ? read : remembered;
+    private ReportKey.Opened newer(ReportKey.Opened remembered, ReportKey.Opened read) {
+        return dates.isNewer(remembered.header().atMillis(), read.header().atMillis()) ? remembered : read;
     }
 
     /** A full table forgets the label whose servers have been silent the longest. */

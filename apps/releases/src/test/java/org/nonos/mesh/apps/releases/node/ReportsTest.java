@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.apps.releases.label.MoveOptions;
 import org.nonos.mesh.apps.releases.label.Revision;
 import org.nonos.mesh.apps.releases.report.AcceptedNodes;
@@ -444,6 +445,59 @@ class ReportsTest extends WithMesh {
 
         service().forget(label, List.of("web-7"), false);
         assertThat(store.put(sealed("late"))).isEqualTo(new ZoneReply.Done());
+    }
+
+    /** With a wrong clock the node has no links, so only its own store takes the report. */
+    private void reportWithClockAhead(VirtualNode node, long aheadMillis) {
+        node.clockAheadMillis = aheadMillis;
+        reportsOf(node)
+                .sender()
+                .submit("a", label, Manner.USUAL, report("a", State.UPDATING, GOOD), OptionalLong.empty());
+        node.clockAheadMillis = 0;
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2 * Intervals.HOUR, 400 * Intervals.DAY})
+    void aServerWhoseClockWasAheadIsCurrentWithItsNextReport(long aheadMillis) {
+        current("a");
+        reportWithClockAhead(reader, aheadMillis);
+        mesh.time.passMillis(Intervals.MINUTE);
+
+        assertThat(current("a")).isEmpty();
+
+        assertThat(standings()).containsExactly(Standing.CURRENT);
+        assertThat(status().servers().getFirst().header().atMillis()).isLessThanOrEqualTo(mesh.nowMillis());
+    }
+
+    /** Has every node take a report while all clocks are 400 days ahead, and the owner list it. */
+    private void listPostdatedReport() {
+        mesh.nodes.values().forEach(node -> node.clockAheadMillis = 400 * Intervals.DAY);
+        send("a", State.UPDATING, GOOD);
+        assertThat(standings()).containsExactly(Standing.UPDATING);
+        mesh.nodes.values().forEach(node -> node.clockAheadMillis = 0);
+        mesh.nodes.values().forEach(node -> node.context.confirmedMillis());
+        mesh.time.passMillis(Intervals.MINUTE);
+    }
+
+    @Test
+    void aListedReportFromTheFutureIsSilentUntilItIsReplaced() {
+        listPostdatedReport();
+        assertThat(standings()).containsExactly(Standing.SILENT);
+
+        assertThat(current("a")).isEmpty();
+
+        assertThat(standings()).containsExactly(Standing.CURRENT);
+    }
+
+    @Test
+    void aServerThatWasForgottenWithADateInTheFutureReturnsWithItsNextReport() {
+        listPostdatedReport();
+        service().forget(label, List.of("a"), false);
+        assertThat(standings()).isEmpty();
+
+        current("a");
+
+        assertThat(standings()).containsExactly(Standing.CURRENT);
     }
 
     @Test

@@ -34,7 +34,7 @@ import org.nonos.mesh.zone.ZoneId;
 public final class ReportStore {
     public static final int MAX_PER_TOPIC = 1_024;
     private static final int WRITES_PER_SECOND = 100;
-    private static final long MAX_SKEW_MILLIS = Intervals.DAY;
+    private static final long MAX_AGE_MILLIS = Intervals.DAY;
 
     /** Says which room a zone's reports may use. Anybody can make zones, so those that the operator has invited have their own. */
     public enum Room {
@@ -70,6 +70,7 @@ public final class ReportStore {
     }
 
     private final ZoneContext context;
+    private final ReportDates dates;
     private final Limits limits;
     private final Function<Bytes32, Optional<Room>> roomOfZone;
     private final RowTable<Row> rows;
@@ -84,6 +85,7 @@ public final class ReportStore {
     public ReportStore(
             ZoneContext context, RowTable.Source tables, Limits limits, Function<Bytes32, Optional<Room>> roomOfZone) {
         this.context = context;
+        this.dates = new ReportDates(context);
         this.limits = limits;
         this.roomOfZone = roomOfZone;
         this.rows = tables.open("reports", Row.FORMAT);
@@ -97,7 +99,8 @@ public final class ReportStore {
         if (room.isEmpty()) {
             return ZoneReply.Refusal.NO_CONSENT;
         }
-        if (Math.abs(report.header().atMillis() - context.nowMillis()) > MAX_SKEW_MILLIS || !report.verifies()) {
+        long atMillis = report.header().atMillis();
+        if (context.nowMillis() - atMillis > MAX_AGE_MILLIS || dates.isPostdated(atMillis) || !report.verifies()) {
             return ZoneReply.Refusal.INVALID;
         }
         return put(report, room.get());
@@ -106,7 +109,7 @@ public final class ReportStore {
     private synchronized ZoneReply put(SealedReport report, Room room) {
         SealedReport.Header header = report.header();
         Slot old = slotsOf(header.topic()).get(header.slot());
-        if (old != null && old.header().atMillis() >= header.atMillis()) {
+        if (old != null && !dates.isNewer(header.atMillis(), old.header().atMillis())) {
             return ZoneReply.Refusal.OUTDATED;
         }
         long now = context.steadyMillis();
@@ -202,12 +205,12 @@ public final class ReportStore {
         deleteIf(it -> it.topic().zone().hash().equals(zone));
     }
 
-    /** Deletes obsolete reports once an hour. */
+    /** Deletes obsolete and wrongly dated reports once an hour. */
     public synchronized void tick() {
         if (!topics.isEmpty() && context.steadyMillis() >= nextSweepMillis) {
             nextSweepMillis = context.steadyMillis() + Intervals.HOUR;
             long now = context.confirmedMillis();
-            deleteIf(it -> it.isObsolete(now));
+            deleteIf(it -> it.isObsolete(now) || dates.isWrong(it.atMillis()));
         }
     }
 
