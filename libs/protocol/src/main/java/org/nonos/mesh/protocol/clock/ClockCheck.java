@@ -80,7 +80,8 @@ public final class ClockCheck {
         return confirms(now) && peersAgree.getAsBoolean() ? now.wallMillis() : 0;
     }
 
-    private Clocks read() {
+    /** Reads the two clocks that this check watches. */
+    public Clocks read() {
         return new Clocks(wallClock.getAsLong(), 1_000 * steadyClock.getAsLong());
     }
 }

@@ -49,7 +49,6 @@ public final class StoreClock {
     private long steadyMillis;
     private long savedWallMillis;
     private boolean running;
-    private boolean confirmed;
     private boolean unsaved;
 
     /** @param check is usually {@link ClockCheck#confirms} */
@@ -80,8 +79,7 @@ public final class StoreClock {
         if (changed) {
             begin(nextPosition, stretches.isEmpty() ? 0 : correctionMillis() - jumpMillis);
         }
-        confirmed = check.test(now);
-        if (confirmed && !stretches.getLast().confirmed()) {
+        if (check.test(now) && !stretches.getLast().confirmed()) {
             confirm();
             changed = true;
         }
@@ -155,9 +153,9 @@ public final class StoreClock {
         return nowMillis() - dateOf(position, datedAtMillis);
     }
 
-    /** Returns whether peers have confirmed the last reading. */
-    public boolean isConfirmed() {
-        return confirmed;
+    /** Returns the lowest position that the next row may have. A store that has deleted all its rows continues from there. */
+    public long lowestNextPosition() {
+        return stretches.isEmpty() ? 0 : stretches.getLast().firstPosition();
     }
 
     /** Returns the time of day without the doubted jumps, and never a later time than the clock's. A record that names its expiry ends by it. */

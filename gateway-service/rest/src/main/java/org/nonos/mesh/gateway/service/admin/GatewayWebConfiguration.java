@@ -117,7 +117,7 @@ public class GatewayWebConfiguration {
                 () -> gatewayIdentity.folder().store(AnswerTable.FILE),
                 gatewayIdentity.key().deriveSecret("idempotency"),
                 gatewayRandom,
-                channels.clock(),
+                channels.clock().check(),
                 AnswerTable.Limits.DEFAULTS);
     }
 

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.crypto.AEADBadTagException;
@@ -24,6 +23,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.store.Store;
+import org.nonos.mesh.protocol.clock.ClockCheck;
+import org.nonos.mesh.protocol.clock.StoreClock;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -39,6 +41,9 @@ public final class AnswerTable implements AutoCloseable {
     public static final String FILE = "idempotency.db";
 
     private static final String TABLE = "answer";
+    /** A row has the number of a key's last write, which orders the keys whatever the clock says. A key without one is older than all others. */
+    private static final String NUMBERS = "answer_number";
+
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
 
@@ -63,12 +68,12 @@ public final class AnswerTable implements AutoCloseable {
         record Answered(byte[] answer) implements Earlier {}
     }
 
-    private record Row(long atMillis, int bytes) {}
+    private record Row(long number, long atMillis, int bytes) {}
 
     private final Supplier<Store> opener;
     private final byte[] secret;
     private final SecureRandom random;
-    private final LongSupplier clock;
+    private final ClockCheck check;
     private final Limits limits;
 
     /** The oldest row comes first. */
@@ -76,14 +81,16 @@ public final class AnswerTable implements AutoCloseable {
 
     private final Set<Bytes32> running = new HashSet<>();
     private long totalBytes;
+    private long nextNumber = 1;
     private @Nullable Store store;
+    private @Nullable StoreClock clock;
 
     /** @param opener is called at the first key, so a node whose clients send none has no such file */
-    public AnswerTable(Supplier<Store> opener, byte[] secret, SecureRandom random, LongSupplier clock, Limits limits) {
+    public AnswerTable(Supplier<Store> opener, byte[] secret, SecureRandom random, ClockCheck check, Limits limits) {
         this.opener = opener;
         this.secret = secret.clone();
         this.random = random;
-        this.clock = clock;
+        this.check = check;
         this.limits = limits;
     }
 
@@ -99,7 +106,7 @@ public final class AnswerTable implements AutoCloseable {
             return new Earlier.Running();
         }
         Row row = rows.get(key.id());
-        if (row != null && !isExpired(row)) {
+        if (row != null && !isExpired(row, turnClock(check.read()))) {
             return disk.get(TABLE, key.id().toArray())
                     .flatMap(value -> open(key, value))
                     .<Earlier>map(Earlier.Answered::new)
@@ -123,7 +130,7 @@ public final class AnswerTable implements AutoCloseable {
     synchronized void refused(Key key) {
         running.remove(key.id());
         forget(key.id());
-        store().commitUnsynced(List.of(Write.delete(TABLE, key.id().toArray())));
+        store().commitUnsynced(deletions(key.id()).toList());
     }
 
     /** Keeps the key of a request that may have created something. */
@@ -133,13 +140,15 @@ public final class AnswerTable implements AutoCloseable {
 
     /** Writes {@code time i64 | sealed answer}, and deletes the rows for which that leaves no room. */
     private void put(Key key, byte[] sealed, Consumer<List<Write>> commit) {
-        Row added = new Row(clock.getAsLong(), Long.BYTES + sealed.length);
+        Clocks now = check.read();
+        StoreClock ages = turnClock(now);
+        Row added = new Row(nextNumber++, now.wallMillis(), Long.BYTES + sealed.length);
         Row replaced = rows.get(key.id());
         int keys = rows.size() + (replaced == null ? 1 : 0);
         long bytes = totalBytes + added.bytes() - (replaced == null ? 0 : replaced.bytes());
         List<Bytes32> evicted = new ArrayList<>();
         for (Map.Entry<Bytes32, Row> oldest : rows.entrySet()) {
-            if (keys <= limits.maxKeys() && bytes <= limits.maxBytes() && !isExpired(oldest.getValue())) {
+            if (keys <= limits.maxKeys() && bytes <= limits.maxBytes() && !isExpired(oldest.getValue(), ages)) {
                 break;
             }
             if (!oldest.getKey().equals(key.id())) {
@@ -148,18 +157,38 @@ public final class AnswerTable implements AutoCloseable {
                 bytes -= oldest.getValue().bytes();
             }
         }
-        Write write = Write.put(
-                TABLE,
-                key.id().toArray(),
-                new ByteWriter().i64(added.atMillis()).bytes(sealed).toArray());
-        commit.accept(Stream.concat(evicted.stream().map(id -> Write.delete(TABLE, id.toArray())), Stream.of(write))
-                .toList());
+        List<Write> writes = new ArrayList<>();
+        evicted.stream().flatMap(AnswerTable::deletions).forEach(writes::add);
+        byte[] id = key.id().toArray();
+        writes.add(Write.put(
+                TABLE, id, new ByteWriter().i64(added.atMillis()).bytes(sealed).toArray()));
+        writes.add(Write.put(NUMBERS, id, new ByteWriter().i64(added.number()).toArray()));
+        ages.save(writes);
+        try {
+            commit.accept(writes);
+        } catch (RuntimeException e) {
+            ages.saveFailed();
+            throw e;
+        }
         evicted.forEach(this::forget);
         remember(key.id(), added);
     }
 
-    private boolean isExpired(Row row) {
-        return clock.getAsLong() - row.atMillis() >= limits.lifetimeMillis();
+    private static Stream<Write> deletions(Bytes32 id) {
+        return Stream.of(Write.delete(TABLE, id.toArray()), Write.delete(NUMBERS, id.toArray()));
+    }
+
+    private StoreClock turnClock(Clocks now) {
+        if (clock == null) {
+            clock = new StoreClock(store(), check::confirms);
+            nextNumber = Math.max(nextNumber, clock.lowestNextPosition());
+        }
+        clock.turnTo(now, nextNumber);
+        return clock;
+    }
+
+    private boolean isExpired(Row row, StoreClock ages) {
+        return ages.ageMillis(row.number(), row.atMillis()) >= limits.lifetimeMillis();
     }
 
     private void remember(Bytes32 id, Row row) {
@@ -176,14 +205,23 @@ public final class AnswerTable implements AutoCloseable {
     private Store store() {
         if (store == null) {
             Store opened = opener.get();
+            Map<Bytes32, Long> numbers = new HashMap<>();
+            opened.scan(NUMBERS, (id, value) -> {
+                if (id.length == Bytes32.LENGTH) {
+                    numbers.put(Bytes32.of(id), new ByteReader(value).i64());
+                }
+            });
             Map<Bytes32, Row> found = new HashMap<>();
             opened.scan(TABLE, (id, value) -> {
                 if (id.length == Bytes32.LENGTH) {
-                    found.put(Bytes32.of(id), new Row(new ByteReader(value).i64(), value.length));
+                    long number = numbers.getOrDefault(Bytes32.of(id), 0L);
+                    nextNumber = Math.max(nextNumber, number + 1);
+                    found.put(Bytes32.of(id), new Row(number, new ByteReader(value).i64(), value.length));
                 }
             });
             found.entrySet().stream()
-                    .sorted(Comparator.comparingLong(it -> it.getValue().atMillis()))
+                    .sorted(Map.Entry.comparingByValue(
+                            Comparator.comparingLong(Row::number).thenComparingLong(Row::atMillis)))
                     .forEach(it -> remember(it.getKey(), it.getValue()));
             store = opened;
         }

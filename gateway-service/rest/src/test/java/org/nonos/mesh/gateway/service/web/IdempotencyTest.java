@@ -22,9 +22,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.kit.store.SqliteStore;
+import org.nonos.mesh.protocol.clock.ClockCheck;
 import org.springframework.core.io.buffer.DefaultDataBufferFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
@@ -35,6 +38,7 @@ import reactor.core.publisher.Mono;
 
 class IdempotencyTest {
 
+    private static final long DAY = 86_400_000;
     private static final AnswerTable.Limits LIMITS = new AnswerTable.Limits(3, 1_000, 60_000);
 
     @TempDir
@@ -42,6 +46,8 @@ class IdempotencyTest {
 
     private final AtomicLong clock = new AtomicLong();
     private final AtomicInteger created = new AtomicInteger();
+    private long aheadMillis;
+    private boolean peersAgree;
     private AnswerTable table;
     private Supplier<Mono<String>> endpoint = this::create;
     private String caller = "operator";
@@ -52,7 +58,7 @@ class IdempotencyTest {
                 () -> SqliteStore.open(folder.resolve("db")),
                 new byte[32],
                 new SecureRandom(),
-                clock::incrementAndGet,
+                new ClockCheck(() -> clock.incrementAndGet() + aheadMillis, clock::get, () -> peersAgree),
                 LIMITS);
     }
 
@@ -174,6 +180,52 @@ class IdempotencyTest {
 
         clock.addAndGet(LIMITS.lifetimeMillis());
         assertThat(post("a")).isEqualTo("secret 7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {400 * DAY, -400 * DAY})
+    void aWrongClockNeitherForgetsAKeyNorKeepsItLonger(long jumpMillis) {
+        post("before");
+        aheadMillis = jumpMillis;
+        post("during");
+        restart();
+        assertThat(post("before")).isEqualTo("secret 1");
+
+        aheadMillis = 0;
+        peersAgree = true;
+        restart();
+
+        assertThat(Stream.of("before", "during").map(this::post)).containsExactly("secret 1", "secret 2");
+        clock.addAndGet(LIMITS.lifetimeMillis());
+        assertThat(Stream.of("during", "before").map(this::post)).containsExactly("secret 3", "secret 4");
+    }
+
+    @Test
+    void aKeyExpiresWhileTheNodeIsStoppedOnceAPeerConfirmsTheTime() {
+        peersAgree = true;
+        post("a");
+        peersAgree = false;
+        clock.addAndGet(7 * DAY);
+        restart();
+        assertThat(post("a")).isEqualTo("secret 1");
+
+        peersAgree = true;
+
+        assertThat(post("a")).isEqualTo("secret 2");
+    }
+
+    @Test
+    void theKeyThatWasUsedFirstIsEvictedFirstAlthoughTheClockWasSetBack() {
+        aheadMillis = DAY;
+        post("first");
+        aheadMillis = 0;
+        post("second");
+        post("third");
+        restart();
+
+        post("fourth");
+
+        assertThat(Stream.of("second", "first").map(this::post)).containsExactly("secret 2", "secret 5");
     }
 
     @Test
