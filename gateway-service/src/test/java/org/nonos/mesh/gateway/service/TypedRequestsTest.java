@@ -143,6 +143,14 @@ class TypedRequestsTest {
     }
 
     @Test
+    void aVeryLongTextInThePlaceOfANumberIsRefused() throws Exception {
+        byte[] body = ("{\"leaseSeconds\": \"" + "x".repeat(3_000) + "\"}").getBytes(StandardCharsets.UTF_8);
+
+        assertThat(refused(send("PUT", "runtime/capsules/" + ID, "application/json", body), "bad-request"))
+                .contains("too long for a number");
+    }
+
+    @Test
     void whatWouldBePassedOverIsRefused() throws Exception {
         assertThat(refused(get("capsules?limit=5&limit=6"), "bad-request")).contains("limit", "more than once");
         assertThat(refused(get("capsules/" + ID + "/content?partial"), "bad-request"))

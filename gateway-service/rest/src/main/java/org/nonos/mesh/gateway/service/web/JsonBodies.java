@@ -135,6 +135,10 @@ public final class JsonBodies implements HttpMessageReader<Object> {
                             () -> CallFailure.badRequest(
                                     ErrorCodes.BAD_REQUEST,
                                     "The JSON of this request does not have the expected structure. GET /v3/api-docs describes it."));
+        } catch (JacksonException _) {
+            // Jackson applies its limit on a number's length to a string too, before it looks at the digits.
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_REQUEST, "The JSON of this request has a value that is too long for a number.");
         }
     }
 

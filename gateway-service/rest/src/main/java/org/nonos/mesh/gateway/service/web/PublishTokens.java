@@ -17,6 +17,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.protocol.secret.SecretText;
+import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Hashes;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -96,10 +97,11 @@ public final class PublishTokens {
 
     /** @param label must be a valid {@code LABEL.ZONE} in lower case */
     public synchronized CreatedTokenJson create(String label, String description) {
-        if (description.length() > MAX_DESCRIPTION_CHARS || description.chars().anyMatch(Character::isISOControl)) {
+        if (description.length() > MAX_DESCRIPTION_CHARS || !TypedText.isPlainLine(description)) {
             throw CallFailure.badRequest(
                     ErrorCodes.BAD_REQUEST,
-                    "A description must be one line of at most " + MAX_DESCRIPTION_CHARS + " characters.");
+                    "A description must be one line of at most " + MAX_DESCRIPTION_CHARS
+                            + " characters, without marks that change the direction of text.");
         }
         if (valid.size() >= MAX_TOKENS) {
             throw CallFailure.conflict(

@@ -131,7 +131,7 @@ class PublishTokensTest {
     @Tag("slow")
     void descriptionsAndTheNumberOfTokensAreLimited() {
         PublishTokens tokens = open();
-        for (String description : List.of("x".repeat(101), "two\nlines")) {
+        for (String description : List.of("x".repeat(101), "two\nlines", "two\u2028lines", "ci\u202egnp")) {
             assertThatThrownBy(() -> tokens.create("stable.shop", description)).isInstanceOf(CallFailure.class);
         }
         IntStream.range(0, PublishTokens.MAX_TOKENS).forEach(_ -> tokens.create("stable.shop", ""));

@@ -107,7 +107,7 @@ public final class TokenCommand {
                 it.tokenId(),
                 it.label().isEmpty() ? "(manager)" : it.label(),
                 ZoneText.time(it.createdAtMillis()),
-                it.description()));
+                TypedText.LAYOUT.matcher(it.description()).replaceAll("?")));
         table.print(System.out, "");
     }
 }
