@@ -167,6 +167,11 @@ public final class NodeOptions {
     }
 
     public boolean showsBars() {
+        return isReadByPerson();
+    }
+
+    /** Returns false if the output is JSON, or goes to a pipe or a file. */
+    public boolean isReadByPerson() {
         return Terminal.isInteractive() && !json;
     }
 

@@ -19,6 +19,7 @@ import org.nonos.mesh.ctl.file.Target;
 import org.nonos.mesh.ctl.option.CapsuleIds;
 import org.nonos.mesh.ctl.option.FareOptions;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.option.TerminalPage;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.ProgressBar;
@@ -95,15 +96,22 @@ public final class CapsuleCommand {
         @Nullable
         Integer limit;
 
+        @Option(names = "--all", description = "List all capsules. Without this, a terminal shows the newest 50.")
+        boolean all;
+
         @Override
         public Integer call() {
+            if (all && limit != null) {
+                throw new CtlFailure(ExitCode.USAGE, "--all cannot be combined with --limit");
+            }
             if (patches && (publisher != null || name != null || held || newest)) {
                 throw new CtlFailure(
                         ExitCode.USAGE, "--patches cannot be combined with --publisher, --name, --held or --newest");
             }
             if (limit != null && (limit < 1 || limit > MAX_LIMIT)) {
                 throw new CtlFailure(
-                        ExitCode.USAGE, "--limit must be 1 to " + MAX_LIMIT + "; leave it out to list all capsules");
+                        ExitCode.USAGE,
+                        "--limit must be 1 to " + MAX_LIMIT + "; give --all instead to list all capsules");
             }
             if (name != null && name.isEmpty()) {
                 throw new CtlFailure(ExitCode.USAGE, "--name is empty; leave it out to list capsules of every name");
@@ -111,10 +119,17 @@ public final class CapsuleCommand {
             try (NodeClient client = node.connect()) {
                 Table capsules = new Table(
                         "CAPSULE", "NAME", "VERSION", "DATE", "SIZE", "HERE", "HOLDERS", "OWNERS", "VISIBILITY");
-                if (limit == null) {
+                if (limit != null) {
+                    node.showFirst(System.out, client, chosen(client), limit, capsules, List::row);
+                } else if (all || patches || !node.isReadByPerson()) {
                     node.showAll(System.out, client, chosen(client), capsules, List::row);
                 } else {
-                    node.showFirst(System.out, client, chosen(client), limit, capsules, List::row);
+                    TerminalPage.print(
+                            System.out,
+                            client.list(chosen(client).where("order", "newest")),
+                            capsules,
+                            List::row,
+                            "Add --all to list every capsule, or --newest --limit COUNT to list more.");
                 }
             }
             return ExitCode.OK;

@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.command.proof;
 
+import java.util.Comparator;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.PagedList;
@@ -9,6 +10,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.CapsuleIds;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.option.TerminalPage;
 import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
@@ -30,6 +32,9 @@ public final class ReceiptsCommand implements Callable<Integer> {
     @Nullable
     String capsule;
 
+    @Option(names = "--all", description = "List all receipts. Without this, a terminal shows one page of 50.")
+    boolean all;
+
     @Override
     public Integer call() {
         try (NodeClient client = node.connect()) {
@@ -38,7 +43,17 @@ public final class ReceiptsCommand implements Callable<Integer> {
                     : ReceiptApi.list().where("capsule", CapsuleIds.resolve(client, capsule));
             Table receipts = new Table("RECEIPT", "KIND", "CAPSULE", "PROVER", "CYCLE", "EXPIRES");
             NodeNames names = new NodeNames(client);
-            node.showAll(System.out, client, list, receipts, it -> row(it, names));
+            if (all || !node.isReadByPerson()) {
+                node.showAll(System.out, client, list, receipts, it -> row(it, names));
+            } else {
+                TerminalPage.sortAndPrint(
+                        System.out,
+                        client.list(list),
+                        Comparator.comparingLong(ReceiptJson::cycle).reversed(),
+                        receipts,
+                        it -> row(it, names),
+                        "Add --all to list every receipt, or --capsule ID to list those about one capsule.");
+            }
         }
         return ExitCode.OK;
     }
