@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.clock.StoreClock;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.core.Effects;
@@ -94,6 +96,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final ReceiptOutbox outbox;
     private final WriteBuffer rows;
     private final Catalogue catalogue;
+    private final StoreClock clock;
     private final AnchorChain cycles;
     private final RecordIntake intake;
     private final Sessions sessions = new Sessions();
@@ -121,6 +124,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final MissingProofs missingProofs;
     private final MissingHolders missingHolders;
     private final Restorer restorer;
+    private Predicate<Clocks> clockCheck = _ -> true;
     private boolean hasBegun;
 
     /**
@@ -141,7 +145,8 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.time = new TimeOfDay(Clocks.at(nowMillis));
         this.rows = new WriteBuffer(store);
         this.catalogue = new Catalogue(self, limits, proofCycles, rows, checker);
-        this.cycles = new AnchorChain(proofCycles, nowMillis);
+        this.clock = new StoreClock(store, reading -> clockCheck.test(reading));
+        this.cycles = new AnchorChain(proofCycles, clock, nowMillis);
         this.intake = new RecordIntake(catalogue, cycles, checker, time);
         this.handovers = new Handovers(self, catalogue, sessions, random);
         this.ranking = new SourceRanking(random);
@@ -217,6 +222,11 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         catalogue.running().keyWith(secret);
     }
 
+    /** Gives the core the check that says whether peers have confirmed a reading of the clocks. Without one, it believes every reading. */
+    public void checkClockWith(Predicate<Clocks> check) {
+        clockCheck = check;
+    }
+
     @Override
     public void step(StateInput input, Clocks clocks, Effects<StateEffect> out) {
         if (!(input instanceof Question)) {
@@ -249,8 +259,13 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
 
     private void take(StateInput input, Clocks clocks, Effects<StateEffect> out) {
         time.turnTo(clocks);
+        // Records name their own expiry, so they need no position.
+        boolean jumpedOrConfirmed = clock.turnTo(clocks, 0) && hasBegun;
         begin(out);
         turnCycle(out);
+        if (jumpedOrConfirmed) {
+            expire(new ArrayList<>(), out);
+        }
         if (denials.intercepts(input, out) || bindings.intercepts(input, out)) {
             return;
         }
@@ -362,7 +377,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 out.add(new Answer<>(ask, ownReceipts.attest(receipt, out)));
                 if (receipt.prover().isEmpty()) {
                     // Somebody waits for this receipt, and the wait for the next tick would hide nothing.
-                    outbox.tick(cycles.current(), nowMillis, out);
+                    outbox.tick(cycles.believed(), nowMillis, out);
                 }
             }
             case StateInput.ImportReceipt(byte[] encoded, var ask) ->
@@ -418,7 +433,9 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     }
 
     private void expire(List<Write> writes, Effects<StateEffect> out) {
-        catalogue.expire(cycles.current(), writes);
+        clock.save(writes);
+        catalogue.reviewEstablished(cycles.current());
+        catalogue.expire(cycles.believed(), writes);
         out.add(new Condition(Trouble.MANIFESTS_FULL, catalogue.manifests().isFull()));
         if (!writes.isEmpty()) {
             out.add(new Persist(writes));

@@ -281,20 +281,28 @@ public final class Catalogue {
         return taken;
     }
 
-    /** Ends what is over in this cycle or beyond a limit, or a part of that if {@link #hasMoreToExpire} says so afterwards. */
-    public void expire(long currentCycle, List<Write> writes) {
+    /** Forgets which publishers were established in the last run, once there has been time to report them again. */
+    public void reviewEstablished(long currentCycle) {
         firstCycle = Math.min(firstCycle, currentCycle);
         if (currentCycle - firstCycle >= CONFIRMING_CYCLES) {
             manifests.forgetUnconfirmedPublishers();
         }
-        hasMoreToExpire = expireManifests(currentCycle, writes);
-        hasMoreToExpire |= receipts.expire(currentCycle, MAX_EXPIRING);
-        hasMoreToExpire |= holders.expire(currentCycle, MAX_EXPIRING);
-        hasMoreToExpire |= privateRecords.holders().expire(currentCycle, MAX_EXPIRING);
-        rings.expire(currentCycle);
+    }
+
+    /**
+     * Ends what is over or beyond a limit, or a part of that if {@link #hasMoreToExpire} says so afterwards.
+     *
+     * @param believedCycle decides what is over, and is earlier than the current cycle while the clock is in doubt
+     */
+    public void expire(long believedCycle, List<Write> writes) {
+        hasMoreToExpire = expireManifests(believedCycle, writes);
+        hasMoreToExpire |= receipts.expire(believedCycle, MAX_EXPIRING);
+        hasMoreToExpire |= holders.expire(believedCycle, MAX_EXPIRING);
+        hasMoreToExpire |= privateRecords.holders().expire(believedCycle, MAX_EXPIRING);
+        rings.expire(believedCycle);
         proofs.rotateLacking();
         privateRecords
-                .evictable(this::isNeededPrivately, currentCycle - manifestCycles)
+                .evictable(this::isNeededPrivately, believedCycle - manifestCycles)
                 .forEach(id -> forgetPrivate(id, writes));
         trimAccess(writes);
     }

@@ -54,12 +54,14 @@ public final class HolderOffers {
         long cycle = cycles.current();
         review(cycle, out);
         long changes = catalogue.holdChanges();
-        if (cycle == quietCycle && changes == quietChanges) {
+        // An offer that is renewed under a wrong clock reaches nobody, and would not be due again until that date.
+        long believed = cycles.believed();
+        if (believed == quietCycle && changes == quietChanges) {
             return;
         }
-        List<Bytes32> due = catalogue.offersEndingBefore(cycle + leaseCycles / 2, RENEWALS_PER_TICK);
+        List<Bytes32> due = catalogue.offersEndingBefore(believed + leaseCycles / 2, RENEWALS_PER_TICK);
         if (due.isEmpty()) {
-            quietCycle = cycle;
+            quietCycle = believed;
             quietChanges = changes;
         }
         due.forEach(capsuleId -> sign(offer(capsuleId, cycle), out));
@@ -111,7 +113,7 @@ public final class HolderOffers {
     public boolean isIdle() {
         return signing.isIdle()
                 && catalogue.reviews().due(cycles.current(), 1).isEmpty()
-                && cycles.current() == quietCycle
+                && cycles.believed() == quietCycle
                 && catalogue.holdChanges() == quietChanges;
     }
 

@@ -52,7 +52,7 @@ public final class OwnReceipts {
      * forgotten, and each node has its own opinion of them.
      */
     public void tick(long nowMillis, Effects<StateEffect> out) {
-        outbox.tick(cycles.current(), nowMillis, out);
+        outbox.tick(cycles.believed(), nowMillis, out);
         if (isIdle()) {
             return;
         }

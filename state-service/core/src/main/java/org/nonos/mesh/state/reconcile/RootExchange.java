@@ -229,7 +229,9 @@ public final class RootExchange implements Reconciliation.Listener {
         peer.size = peer.sizeOfNextRoots;
         peer.sizeOfNextRoots = 0;
         peer.heardAtMillis = nowMillis;
-        if (Math.abs(roots.cycle() - cycles.current()) <= 1 && !roots.receipts().equals(ours().receipts())) {
+        if (Math.abs(roots.cycle() - cycles.current()) <= 1
+                && !cycles.mayBeBehind()
+                && !roots.receipts().equals(ours().receipts())) {
             parts.catalogue().receipts().dropPostdated(cycles.current(), MAX_POSTDATED);
         }
         RootsFrame ours = ours();

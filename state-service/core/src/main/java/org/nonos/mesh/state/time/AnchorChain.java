@@ -1,6 +1,8 @@
 package org.nonos.mesh.state.time;
 
 import java.util.Optional;
+import org.nonos.mesh.protocol.clock.ClockCheck;
+import org.nonos.mesh.protocol.clock.StoreClock;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -19,10 +21,12 @@ public final class AnchorChain {
     private static final long SLIGHT_CYCLES = 10;
 
     private final ProofCycles cycles;
+    private final StoreClock clock;
     private long current;
     private ClosedCycle last = new ClosedCycle(0, Bytes32.ZERO);
 
-    public AnchorChain(ProofCycles cycles, long nowMillis) {
+    public AnchorChain(ProofCycles cycles, StoreClock clock, long nowMillis) {
+        this.clock = clock;
         this.cycles = cycles;
         this.current = cycles.cycleAt(nowMillis);
     }
@@ -36,6 +40,16 @@ public final class AnchorChain {
 
     public long current() {
         return current;
+    }
+
+    /** Returns the cycle by which records expire and offers are renewed. It leaves out the unconfirmed jumps of the clock. */
+    public long believed() {
+        return clock.doubtedMillis() > 0 ? Math.min(current, cycles.cycleAt(clock.believedMillis())) : current;
+    }
+
+    /** Returns whether the clock has jumped back without being confirmed, so that valid records seem to lie in the future. */
+    public boolean mayBeBehind() {
+        return clock.doubtedMillis() < -ClockCheck.TOLERANCE_MILLIS;
     }
 
     /** The last closed cycle; all zero before the first. */

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.clock.StoreClock;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.topology.Storers;
@@ -102,7 +103,9 @@ class UnlistedCopyTest {
 
         reader.step(new StateInput.Remove(capsule, _ -> true));
         passDays(1);
-        assertThat(reader.store.rows()).extracting(Write::table).containsOnly("commits", Tables.CYCLE, Tables.TRANSFER);
+        assertThat(reader.store.rows())
+                .extracting(Write::table)
+                .containsOnly("commits", StoreClock.TABLE, Tables.CYCLE, Tables.TRANSFER);
     }
 
     @Test

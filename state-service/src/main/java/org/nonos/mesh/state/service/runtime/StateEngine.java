@@ -114,6 +114,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 new PatientRows(parts.storage().records(), parts.findings().all(), Duration.ofMillis(RETRY_MILLIS)),
                 new SecureRandom(),
                 parts.clock().getAsLong());
+        core.checkClockWith(parts.channels().clock().check()::confirms);
         core.keyRunningTree(parts.runningSecret());
         parts.findings().recordsDamaged(damagedRecords + parts.storage().restore(core, progress));
         outbox = new EventOutbox(parts.storage().records(), MAX_UNTAKEN_EVENTS, new SecureRandom().nextLong());
