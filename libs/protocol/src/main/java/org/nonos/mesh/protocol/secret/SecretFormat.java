@@ -18,7 +18,7 @@ enum SecretFormat {
     DATABASE(
             "a node's database",
             "CREATE",
-            "CREATE TABLE t_[a-z_]{1,31} \\(k BLOB PRIMARY KEY, v BLOB NOT NULL\\) WITHOUT ROWID"),
+            "CREATE TABLE [rt]_[a-z_]{1,31} \\(k BLOB PRIMARY KEY, v BLOB NOT NULL\\) WITHOUT ROWID"),
     /** Of obfs4proxy's state file. */
     BRIDGE_KEY("the key of an obfs4 bridge", "drbg", "drbg-seed\": ?\"[0-9a-f]{48}\""),
     /** Magic and the body's length: 32 bytes of a root key, a good 7 KiB of a working key. */

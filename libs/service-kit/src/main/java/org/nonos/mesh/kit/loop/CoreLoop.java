@@ -348,7 +348,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
                         "The " + name + " layer's store was found damaged at "
                                 + Instant.ofEpochMilli(found.foundAtMillis())
                                 + ". The readable records were kept, and the damaged file was moved to "
-                                + found.setAside() + ".",
+                                + found.setAside() + (". " + found.loss()).stripTrailing(),
                         "Check the disk. Delete the damaged file when you no longer need it, which also clears"
                                 + " this finding.")));
     }

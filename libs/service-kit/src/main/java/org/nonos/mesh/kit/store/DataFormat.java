@@ -18,7 +18,7 @@ public final class DataFormat {
     public static final String FILE = "format";
 
     /** A new migration of any layer raises this number by one, and takes it. */
-    public static final int CURRENT = 19;
+    public static final int CURRENT = 20;
 
     /** Converts nothing. It comes first so that release 0.6.0, which would drop private releases, refuses the folder from then on. */
     private record ExcludeOldReleases() implements Migration<Object> {

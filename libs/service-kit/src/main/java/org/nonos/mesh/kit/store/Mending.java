@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,9 +35,12 @@ final class Mending {
     /** A larger file would hold up the start; its damage is mended when a call meets it. */
     private static final long MOST_CHECKED_BYTES = 512L << 20;
 
+    /** Reading the rows takes longer than checking the pages. In a larger file, a row is checked only when a call reads it. */
+    private static final long MAX_ROW_CHECKED_BYTES = 160L << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(Mending.class);
 
-    /** When the file was found damaged, i64 → the name of the damaged one. */
+    /** Its one row maps the time at which the file was found damaged, i64, to the damaged file's name, and to a line about the loss. */
     private static final String TABLE = "mended";
 
     private static final DateTimeFormatter TIME =
@@ -44,7 +48,8 @@ final class Mending {
 
     private final Path file;
     private final Path folder;
-    private @Nullable Damage last;
+    private volatile @Nullable Damage last;
+    private boolean hasCheckedRows;
 
     Mending(Path file) {
         this.file = file.toAbsolutePath();
@@ -67,14 +72,27 @@ final class Mending {
         if (!isSound()) {
             mend();
         }
-        SqliteFile sqlite = SqliteFile.open(file);
-        last = lastOf(sqlite);
-        return sqlite;
+        SqliteFile sqlite = SqliteFile.openConverted(file);
+        try {
+            last = lastOf(sqlite);
+            return sqlite;
+        } catch (SQLException e) {
+            sqlite.closeQuietly();
+            throw e;
+        }
     }
 
     private boolean isSound() throws SQLException {
+        if (!hasSoundHeader()) {
+            return false;
+        }
         try (SqliteFile sqlite = SqliteFile.open(file)) {
-            return file.toFile().length() > MOST_CHECKED_BYTES || sqlite.isSound();
+            long bytes = file.toFile().length();
+            if (!hasCheckedRows && bytes <= MAX_ROW_CHECKED_BYTES) {
+                sqlite.checkRows();
+            }
+            hasCheckedRows = true;
+            return bytes > MOST_CHECKED_BYTES || sqlite.isSound();
         } catch (SQLException e) {
             if (StoreTrouble.of(e, file) == StoreTrouble.DAMAGED) {
                 return false;
@@ -83,16 +101,51 @@ final class Mending {
         }
     }
 
-    private @Nullable Damage lastOf(SqliteFile sqlite) throws SQLException {
-        Damage[] newest = new Damage[1];
-        if (sqlite.tables().contains(TABLE)) {
-            sqlite.walk(TABLE, true, (key, value) -> {
-                newest[0] = new Damage(
-                        ByteBuffer.wrap(key).getLong(), folder.resolve(new String(value, StandardCharsets.UTF_8)));
-                return false;
-            });
+    private boolean hasSoundHeader() {
+        try {
+            return PageFile.hasSoundHeader(file);
+        } catch (IOException _) {
+            // SQLite meets the same error, and the operator is told of it then.
+            return true;
         }
-        return newest[0];
+    }
+
+    private @Nullable Damage lastOf(SqliteFile sqlite) throws SQLException {
+        List<Store.Entry> rows = sqlite.page(TABLE, new byte[0], Integer.MAX_VALUE);
+        if (rows.isEmpty()) {
+            return null;
+        }
+        List<String> lines = new String(rows.getLast().value(), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+        return new Damage(
+                ByteBuffer.wrap(rows.getLast().key()).getLong(),
+                folder.resolve(lines.getFirst()),
+                lines.size() > 1 ? lines.get(1) : "");
+    }
+
+    /** Earlier rows are deleted, because a clock that was set back would leave one of them as the last. */
+    private static void record(Damage damage, SqliteFile sqlite) throws SQLException {
+        List<Write> writes = new ArrayList<>();
+        sqlite.walk(TABLE, (key, _) -> writes.add(Write.delete(TABLE, key)));
+        writes.add(Write.put(
+                TABLE,
+                ByteBuffer.allocate(Long.BYTES).putLong(damage.foundAtMillis()).array(),
+                (damage.setAside().getFileName() + "\n" + damage.loss()).getBytes(StandardCharsets.UTF_8)));
+        sqlite.write(writes);
+    }
+
+    private static String lossOf(Salvage.Result saved) {
+        List<String> sentences = new ArrayList<>();
+        if (!saved.damagedTables().isEmpty()) {
+            sentences.add("The damage was in the "
+                    + Plurals.form(saved.damagedTables().size(), "table ", "tables ")
+                    + String.join(", ", saved.damagedTables()) + ".");
+        }
+        if (!saved.schemaIsWhole()) {
+            sentences.add("The list of tables was damaged, so any table may have lost rows.");
+        }
+        return String.join(" ", sentences);
     }
 
     /** @throws StoreException when the disk has damaged the file too often, or does not take a new one */
@@ -105,21 +158,23 @@ final class Mending {
             for (String suffix : List.of("", "-wal", "-shm", "-journal")) {
                 Files.deleteIfExists(beside(".mending" + suffix));
             }
-            long rows;
+            Salvage.Result saved;
+            String loss;
             try (SqliteFile sqlite = SqliteFile.open(fresh)) {
-                rows = Salvage.copy(file, sqlite);
-                sqlite.write(List.of(Write.put(
-                        TABLE,
-                        ByteBuffer.allocate(Long.BYTES).putLong(now).array(),
-                        aside.getFileName().toString().getBytes(StandardCharsets.UTF_8))));
+                sqlite.syncCommits(false);
+                saved = Salvage.copy(file, sqlite);
+                loss = lossOf(saved);
+                sqlite.syncCommits(true);
+                record(new Damage(now, aside, loss), sqlite);
                 sqlite.intoOneFile();
             }
             DurableFiles.rename(fresh, beside(".mended"));
             LOG.warn(
-                    "{} is damaged: the node keeps the {} that it can read, and sets the file aside as {}",
+                    "{} is damaged: the node keeps the {} that it can read, and sets the file aside as {}. {}",
                     file,
-                    Plurals.count(rows, "entry", "entries"),
-                    aside);
+                    Plurals.count(saved.rows(), "entry", "entries"),
+                    aside,
+                    loss);
         } catch (IOException e) {
             throw cannotReplace(e);
         }
@@ -130,7 +185,7 @@ final class Mending {
         Path mended = beside(".mended");
         try {
             Damage damage;
-            try (SqliteFile sqlite = SqliteFile.open(mended)) {
+            try (SqliteFile sqlite = SqliteFile.openConverted(mended)) {
                 damage = lastOf(sqlite);
                 sqlite.intoOneFile();
             }

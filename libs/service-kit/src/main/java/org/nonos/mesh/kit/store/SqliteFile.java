@@ -1,5 +1,6 @@
 package org.nonos.mesh.kit.store;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -8,20 +9,29 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.nonos.mesh.protocol.core.Write;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 
 /**
  * One connection to a file of (key, value) tables. Begins and ends its transactions itself: on a full disk SQLite has
  * undone a transaction before anybody can ask for it, and the driver's own count of them is wrong from then on.
+ *
+ * <p>Every row is written with a {@link RowChecksum}, and a read that meets a wrong one fails as if SQLite had found the damage. A damaged
+ * key can also lead a search astray. A search that finds no row therefore checks both rows between which it has ended, and a search for a
+ * range checks the row before it.
  */
 final class SqliteFile implements AutoCloseable {
 
@@ -30,7 +40,13 @@ final class SqliteFile implements AutoCloseable {
     /** Every row names its table, and matching takes a tenth of a read. The names are constants of the code, so they are few. */
     private static final Set<String> CHECKED_NAMES = ConcurrentHashMap.newKeySet();
 
-    private static final String PREFIX = "t_";
+    static final String PREFIX = "r_";
+
+    /** The keys of this table repeat the names of all tables, so that {@link Salvage} can do without the schema. */
+    static final String NAMES = "store_tables";
+
+    /** One flipped bit turns a key into a text with the same bytes, which sorts elsewhere. */
+    private static final String SELECT_ROWS = "SELECT iif(typeof(k) = 'blob', k, NULL), v FROM " + PREFIX;
 
     /** After a large transaction the log is cut back to this. */
     private static final int LOG_BYTES = 8 * 1024 * 1024;
@@ -57,7 +73,21 @@ final class SqliteFile implements AutoCloseable {
             // On macOS a plain fsync leaves the data in the drive's cache.
             opened.execute("PRAGMA fullfsync=ON");
             opened.execute("PRAGMA journal_size_limit=" + LOG_BYTES);
+            // Otherwise SQLite follows the offsets in a damaged page without checking them.
+            opened.execute("PRAGMA cell_size_check=ON");
             opened.readTables();
+            return opened;
+        } catch (SQLException e) {
+            opened.closeQuietly();
+            throw e;
+        }
+    }
+
+    /** Opens the file, and converts the tables that an earlier release has left in it. */
+    static SqliteFile openConverted(Path file) throws SQLException {
+        SqliteFile opened = open(file);
+        try {
+            AddChecksums.apply(opened);
             return opened;
         } catch (SQLException e) {
             opened.closeQuietly();
@@ -80,27 +110,62 @@ final class SqliteFile implements AutoCloseable {
         }
     }
 
-    private void readTables() throws SQLException {
+    /** Returns the table that has this name in SQLite, if the name has that prefix. */
+    static Optional<String> tableOf(String sqlName, String prefix) {
+        return Optional.of(sqlName)
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> name.substring(prefix.length()))
+                .filter(TABLE.asMatchPredicate());
+    }
+
+    static String definitionOf(String sqlName) {
+        return "CREATE TABLE " + sqlName + " (k BLOB PRIMARY KEY, v BLOB NOT NULL) WITHOUT ROWID";
+    }
+
+    static SQLException damaged(String table) {
+        return new SQLiteException("the table " + table + " is damaged", SQLiteErrorCode.SQLITE_CORRUPT);
+    }
+
+    /** Maps each name in SQLite's schema to its definition. */
+    Map<String, String> schema() throws SQLException {
+        Map<String, String> definitions = new TreeMap<>();
         try (Statement query = connection.createStatement();
-                ResultSet rows = query.executeQuery("SELECT name FROM sqlite_master WHERE type = 'table'")) {
+                ResultSet rows = query.executeQuery("SELECT name, sql FROM sqlite_master")) {
             while (rows.next()) {
-                String name = String.valueOf(rows.getString(1));
-                if (name.startsWith(PREFIX)) {
-                    tables.add(name.substring(PREFIX.length()));
-                }
+                definitions.put(String.valueOf(rows.getString(1)), String.valueOf(rows.getString(2)));
+            }
+        }
+        return definitions;
+    }
+
+    private void readTables() throws SQLException {
+        for (Map.Entry<String, String> entry : schema().entrySet()) {
+            String sqlName = entry.getKey();
+            if (sqlName.toLowerCase(Locale.ROOT).startsWith(PREFIX)) {
+                tables.add(tableOf(sqlName, PREFIX)
+                        .filter(_ -> entry.getValue().equals(definitionOf(sqlName)))
+                        .orElseThrow(() -> damaged(sqlName)));
             }
         }
     }
 
-    Set<String> tables() {
-        return Set.copyOf(tables);
+    /** Returns the first value that a pragma answers. */
+    String pragma(String name) throws SQLException {
+        try (Statement query = connection.createStatement();
+                ResultSet rows = query.executeQuery("PRAGMA " + name)) {
+            return rows.next() ? String.valueOf(rows.getString(1)) : "";
+        }
     }
 
     /** Whether every page is where it belongs; what stands in the rows is not looked at. */
     boolean isSound() throws SQLException {
-        try (Statement query = connection.createStatement();
-                ResultSet rows = query.executeQuery("PRAGMA quick_check(1)")) {
-            return rows.next() && "ok".equals(rows.getString(1));
+        return pragma("quick_check(1)").equals("ok");
+    }
+
+    /** Reads every row, and fails at the first damaged one. */
+    void checkRows() throws SQLException {
+        for (String table : tables) {
+            walk(table, (_, _) -> {});
         }
     }
 
@@ -129,17 +194,24 @@ final class SqliteFile implements AutoCloseable {
 
     /** All of it or nothing. */
     void write(List<Write> writes) throws SQLException {
+        write(writes, () -> {});
+    }
+
+    /** Makes further changes within a transaction. */
+    interface Change {
+        void make() throws SQLException;
+    }
+
+    void write(List<Write> writes, Change also) throws SQLException {
         Set<String> created = new HashSet<>();
         prepared("BEGIN IMMEDIATE", PreparedStatement::execute);
         boolean done = false;
         try {
             for (Write write : writes) {
-                if (!tables.contains(write.table()) && created.add(write.table())) {
-                    execute("CREATE TABLE IF NOT EXISTS " + PREFIX + write.table()
-                            + " (k BLOB PRIMARY KEY, v BLOB NOT NULL) WITHOUT ROWID");
-                }
+                create(write.table(), created);
                 apply(write);
             }
+            also.make();
             prepared("COMMIT", PreparedStatement::execute);
             done = true;
         } finally {
@@ -148,6 +220,14 @@ final class SqliteFile implements AutoCloseable {
             }
         }
         tables.addAll(created);
+    }
+
+    private void create(String table, Set<String> created) throws SQLException {
+        if (!tables.contains(table) && created.add(table)) {
+            execute(definitionOf("IF NOT EXISTS " + PREFIX + table));
+            create(NAMES, created);
+            apply(Write.put(NAMES, table.getBytes(StandardCharsets.US_ASCII), new byte[0]));
+        }
     }
 
     private void apply(Write write) throws SQLException {
@@ -159,18 +239,18 @@ final class SqliteFile implements AutoCloseable {
         prepared(sql, statement -> {
             statement.setBytes(1, write.key());
             if (value != null) {
-                statement.setBytes(2, value);
+                statement.setBytes(2, RowChecksum.append(write.table(), write.key(), value));
             }
             return statement.executeUpdate();
         });
     }
 
-    private interface Use<T> {
+    interface Use<T> {
         T of(PreparedStatement statement) throws SQLException;
     }
 
     /** Preparing costs more than a row does, so statements are kept; the driver cannot use one again that has failed. */
-    private <T> T prepared(String sql, Use<T> use) throws SQLException {
+    <T> T prepared(String sql, Use<T> use) throws SQLException {
         PreparedStatement kept = statements.remove(sql);
         PreparedStatement statement = kept == null ? connection.prepareStatement(sql) : kept;
         try {
@@ -193,52 +273,63 @@ final class SqliteFile implements AutoCloseable {
     }
 
     Optional<byte[]> get(String table, byte[] key) throws SQLException {
-        if (!tables.contains(table)) {
-            return Optional.empty();
+        List<Store.Entry> next = search(table, " WHERE k >= ? ORDER BY k LIMIT ?", key, 1);
+        if (!next.isEmpty() && Arrays.equals(next.getFirst().key(), key)) {
+            return Optional.of(next.getFirst().value());
         }
-        return prepared("SELECT v FROM " + PREFIX + table + " WHERE k = ?", query -> {
-            query.setBytes(1, key);
-            try (ResultSet rows = query.executeQuery()) {
-                return rows.next() ? Optional.of(rows.getBytes(1)) : Optional.empty();
-            }
-        });
+        search(table, " WHERE k < ? ORDER BY k DESC LIMIT ?", key, 1);
+        return Optional.empty();
     }
 
     List<Store.Entry> page(String table, byte[] afterKey, int limit) throws SQLException {
+        search(table, " WHERE k <= ? ORDER BY k DESC LIMIT ?", afterKey, 1);
+        return search(table, " WHERE k > ? ORDER BY k LIMIT ?", afterKey, limit);
+    }
+
+    private List<Store.Entry> search(String table, String condition, byte[] key, int limit) throws SQLException {
         List<Store.Entry> entries = new ArrayList<>();
         if (!tables.contains(table)) {
             return entries;
         }
-        // The empty key stands before all others, and could be one.
-        String sql = "SELECT k, v FROM " + PREFIX + table + " WHERE k > ? ORDER BY k LIMIT ?";
-        return prepared(sql, query -> {
-            query.setBytes(1, afterKey);
+        return prepared(SELECT_ROWS + table + condition, query -> {
+            query.setBytes(1, key);
             query.setInt(2, limit);
             try (ResultSet rows = query.executeQuery()) {
-                while (rows.next()) {
-                    entries.add(new Store.Entry(rows.getBytes(1), rows.getBytes(2)));
-                }
+                read(table, rows, (found, value) -> entries.add(new Store.Entry(found, value)));
             }
             return entries;
         });
     }
 
-    /** Takes rows until it wants no more. */
+    /** Takes one row after the other. */
     interface Visitor {
-        /** False ends the walk. */
-        boolean visit(byte[] key, byte[] value) throws SQLException;
+        void visit(byte[] key, byte[] value) throws SQLException;
     }
 
-    void walk(String table, boolean backwards, Visitor visitor) throws SQLException {
-        String order = backwards ? " ORDER BY k DESC" : " ORDER BY k";
-        try (Statement query = connection.createStatement();
-                ResultSet rows = query.executeQuery("SELECT k, v FROM " + PREFIX + table + order)) {
-            boolean more = true;
-            while (more && rows.next()) {
-                byte[] key = rows.getBytes(1);
-                byte[] value = rows.getBytes(2);
-                more = key == null || value == null || visitor.visit(key, value);
+    /** Shows all rows of a table in the order of their keys. */
+    void walk(String table, Visitor visitor) throws SQLException {
+        if (tables.contains(table)) {
+            try (Statement query = connection.createStatement();
+                    ResultSet rows = query.executeQuery(SELECT_ROWS + table + " ORDER BY k")) {
+                read(table, rows, visitor);
             }
+        }
+    }
+
+    /** Intact rows that do not ascend were reached through a damaged pointer. */
+    private static void read(String table, ResultSet rows, Visitor visitor) throws SQLException {
+        byte[] previous = null;
+        while (rows.next()) {
+            byte[] key = rows.getBytes(1);
+            byte[] stored = rows.getBytes(2);
+            if (key == null
+                    || stored == null
+                    || !RowChecksum.isIntact(table, key, stored)
+                    || (previous != null && Arrays.compareUnsigned(previous, key) >= 0)) {
+                throw damaged(table);
+            }
+            previous = key.clone();
+            visitor.visit(key, RowChecksum.strip(stored));
         }
     }
 

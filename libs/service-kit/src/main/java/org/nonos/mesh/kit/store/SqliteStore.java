@@ -12,7 +12,8 @@ import org.nonos.mesh.protocol.core.Write;
 
 /**
  * One SQLite file: write-ahead log, {@code synchronous=FULL}, one table of (key, value) blobs per name. One connection,
- * used by one caller at a time; the loop that owns it commits in groups.
+ * used by one caller at a time; the loop that owns it commits in groups. Every row has a checksum, and no read returns a row whose
+ * checksum is wrong.
  *
  * <p>What fails leaves nothing half done, and the next call finds a store that works if the disk does: once there is
  * room again, or the disk is back.
@@ -90,9 +91,7 @@ public final class SqliteStore implements Store {
         SqliteFile.requireName(table);
         Progress progress = new Progress(visitor);
         attempt("read", sqlite -> {
-            if (sqlite.tables().contains(table)) {
-                sqlite.walk(table, false, progress::visit);
-            }
+            sqlite.walk(table, progress::visit);
             return true;
         });
     }
@@ -106,12 +105,11 @@ public final class SqliteStore implements Store {
             this.visitor = visitor;
         }
 
-        boolean visit(byte[] key, byte[] value) {
+        void visit(byte[] key, byte[] value) {
             if (last == null || Arrays.compareUnsigned(key, last) > 0) {
                 last = key;
                 visitor.accept(key, value);
             }
-            return true;
         }
     }
 
@@ -127,7 +125,7 @@ public final class SqliteStore implements Store {
     }
 
     @Override
-    public synchronized Optional<Damage> lastDamage() {
+    public Optional<Damage> lastDamage() {
         return mending == null ? Optional.empty() : mending.last();
     }
 
@@ -160,7 +158,7 @@ public final class SqliteStore implements Store {
         }
         SqliteFile current = opened;
         if (current == null) {
-            current = mending == null ? SqliteFile.open(file) : mending.open();
+            current = mending == null ? SqliteFile.openConverted(file) : mending.open();
             opened = current;
         }
         return current;

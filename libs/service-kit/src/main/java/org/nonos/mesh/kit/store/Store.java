@@ -70,8 +70,9 @@ public interface Store extends Rows, AutoCloseable {
      *
      * @param foundAtMillis when it was found; it is older
      * @param setAside where it is now
+     * @param loss tells the operator in whole sentences what is missing, or is empty if that is not known
      */
-    record Damage(long foundAtMillis, Path setAside) {}
+    record Damage(long foundAtMillis, Path setAside, String loss) {}
 
     /** One stored pair. */
     record Entry(byte[] key, byte[] value) {}

@@ -96,7 +96,9 @@ public enum StoreTrouble {
         if (kind == SQLiteErrorCode.SQLITE_FULL.code) {
             return FULL;
         }
-        if (kind == SQLiteErrorCode.SQLITE_CORRUPT.code || kind == SQLiteErrorCode.SQLITE_NOTADB.code) {
+        if (kind == SQLiteErrorCode.SQLITE_CORRUPT.code
+                || kind == SQLiteErrorCode.SQLITE_NOTADB.code
+                || sqlite.getResultCode() == SQLiteErrorCode.SQLITE_IOERR_SHORT_READ) {
             return DAMAGED;
         }
         if (kind == SQLiteErrorCode.SQLITE_BUSY.code || kind == SQLiteErrorCode.SQLITE_LOCKED.code) {

@@ -6,22 +6,21 @@ import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Write;
 
 /**
- * Names the tables of the public manifests, receipts and holder records, and of their indexes. Numbers are big-endian. Tables that are
- * called checked end each value with the checksum of {@link CheckedTable}.
+ * Names the tables of the public manifests, receipts and holder records, and of their indexes. Numbers are big-endian.
  */
 public final class CatalogueTables {
 
-    /** Maps a capsule id to {@code review cycle i64 | listed at i64 | stored at i64 | manifest}, checked. */
-    public static final String MANIFESTS = "manifests";
+    /** Maps a capsule id to {@code review cycle i64 | listed at i64 | stored at i64 | manifest}. */
+    public static final String MANIFESTS = "known_manifests";
 
-    /** Maps a receipt id to the receipt, checked. */
-    public static final String RECEIPTS = "receipts";
+    /** Maps a receipt id to the receipt. */
+    public static final String RECEIPTS = "known_receipts";
 
-    /** Maps a capsule id to {@code number among the early offers i64 | holder records}, checked. */
-    public static final String HOLDERS = "holders";
+    /** Maps a capsule id to {@code number among the early offers i64 | holder records}. */
+    public static final String HOLDERS = "known_holders";
 
     /** Holds the {@link StoredPages} of the tree of manifests. */
-    static final String MANIFEST_TREE = "manifest_tree";
+    static final String MANIFEST_TREE = "manifest_pages";
 
     /** Is the {@link FairShare} of the manifests in the tree, by publisher. */
     static final String SHARED = "shared";
@@ -54,13 +53,13 @@ public final class CatalogueTables {
     static final String LACKING_PROOF = "lacking_proof";
 
     /** Holds the {@link StoredPages} of the tree of receipts. */
-    static final String RECEIPT_TREE = "receipt_tree";
+    static final String RECEIPT_TREE = "receipt_pages";
 
     /** Is the {@link FairShare} of the receipts in the tree that no manifest needs, by capsule. */
     static final String PENDING = "pending_receipt";
 
-    /** Maps a capsule id to its {@link PinnedReceipts}, checked. */
-    static final String PINNED = "pinned_receipt";
+    /** Maps a capsule id to its {@link PinnedReceipts}. */
+    static final String PINNED = "receipt_pins";
 
     /** Lists {@link RecordKey#byCycle} for each receipt whose expiry is still to be handled. */
     static final String BY_EXPIRY = "receipt_by_expiry";
@@ -129,22 +128,16 @@ public final class CatalogueTables {
         return Write.put(REBUILD, new byte[] {0}, new byte[0]);
     }
 
-    /**
-     * Converts a row of {@link #RECORDS} into rows of {@link Tables#UNINDEXED}, from where the next start verifies and indexes them. A
-     * damaged row gives none.
-     */
-    public static List<Write> unindexed(String table, byte[] key, byte[] stored) {
-        return CheckedTable.intact(key, stored)
-                .map(value -> switch (table) {
-                    case MANIFESTS ->
-                        List.of(Write.put(
-                                Tables.MANIFEST, key, Arrays.copyOfRange(value, 2 * Long.BYTES, value.length)));
-                    case HOLDERS ->
-                        CapsuleOffers.decode(value).offers().stream()
-                                .map(Tables::holder)
-                                .toList();
-                    default -> List.of(Write.put(Tables.RECEIPT, key, value));
-                })
-                .orElse(List.of());
+    /** Converts a row of {@link #RECORDS} into rows of {@link Tables#UNINDEXED}, from where the next start verifies and indexes them. */
+    public static List<Write> unindexed(String table, byte[] key, byte[] value) {
+        return switch (table) {
+            case MANIFESTS ->
+                List.of(Write.put(Tables.MANIFEST, key, Arrays.copyOfRange(value, 2 * Long.BYTES, value.length)));
+            case HOLDERS ->
+                CapsuleOffers.decode(value).offers().stream()
+                        .map(Tables::holder)
+                        .toList();
+            default -> List.of(Write.put(Tables.RECEIPT, key, value));
+        };
     }
 }

@@ -38,7 +38,6 @@ public final class HolderTable {
     private final EstablishedNodes established;
     private final Consumer<Bytes32> shortened;
     private final RowTables rows;
-    private final CheckedTable byCapsule;
     private final Map<Bytes32, CapsuleOffers> cache = new BoundedMap<>(MAX_CACHED);
     private final StoredCount size;
     private final KeyTable early;
@@ -61,8 +60,7 @@ public final class HolderTable {
         this.established = established;
         this.shortened = shortened;
         this.rows = rows;
-        this.byCapsule = new CheckedTable(rows, CatalogueTables.HOLDERS);
-        this.size = new StoredCount(rows, CatalogueTables.HOLDERS);
+        this.size = new StoredCount(rows, "holders");
         this.early = new KeyTable(rows, CatalogueTables.EARLY_OFFERS);
         this.draws = new BoundedMap<>(4 * maxPerCapsule);
     }
@@ -72,8 +70,7 @@ public final class HolderTable {
                 ? CapsuleOffers.NONE
                 : cache.computeIfAbsent(
                         capsuleId,
-                        id -> byCapsule
-                                .get(id.toArray())
+                        id -> rows.get(CatalogueTables.HOLDERS, id.toArray())
                                 .map(CapsuleOffers::decode)
                                 .orElse(CapsuleOffers.NONE));
     }
@@ -90,9 +87,9 @@ public final class HolderTable {
             early.add(RecordKey.numbered(now.earlyNumber(), capsuleId));
         }
         if (now.offers().isEmpty()) {
-            byCapsule.delete(capsuleId.toArray());
+            rows.delete(CatalogueTables.HOLDERS, capsuleId.toArray());
         } else {
-            byCapsule.put(capsuleId.toArray(), now.encode());
+            rows.put(CatalogueTables.HOLDERS, capsuleId.toArray(), now.encode());
         }
         cache.put(capsuleId, now);
         size.add(now.offers().size() - before.offers().size());
@@ -170,8 +167,7 @@ public final class HolderTable {
                         .map(row -> RecordKey.groupOfLargestFirst(row.key()))
                         .filter(capsuleId -> !of(capsuleId).isEmpty())
                         .findFirst()
-                        .or(() -> byCapsule
-                                .after(new byte[0])
+                        .or(() -> rows.all(CatalogueTables.HOLDERS)
                                 .map(row -> Bytes32.of(row.key()))
                                 .findFirst());
         largest.ifPresent(capsuleId -> {

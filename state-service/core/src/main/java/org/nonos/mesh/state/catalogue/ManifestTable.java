@@ -36,7 +36,6 @@ public final class ManifestTable {
 
     private final int maxShared;
     private final RowTables rows;
-    private final CheckedTable known;
     private final Map<Bytes32, Row> cache = new BoundedMap<>(MAX_CACHED);
     private final PrefixTree tree;
     private final FairShare shared;
@@ -50,7 +49,6 @@ public final class ManifestTable {
     ManifestTable(int maxShared, ProofCycles cycles, RowTables rows) {
         this.maxShared = maxShared;
         this.rows = rows;
-        this.known = new CheckedTable(rows, CatalogueTables.MANIFESTS);
         this.tree = new PrefixTree("manifests", new StoredPages(rows, CatalogueTables.MANIFEST_TREE));
         this.shared = new FairShare(rows, CatalogueTables.SHARED);
         this.unshared = new KeyTable(rows, CatalogueTables.UNSHARED);
@@ -72,7 +70,8 @@ public final class ManifestTable {
 
     private void write(Row row) {
         Manifest manifest = row.stored().manifest();
-        known.put(
+        rows.put(
+                CatalogueTables.MANIFESTS,
                 manifest.capsuleId().toArray(),
                 new ByteWriter()
                         .i64(row.reviewCycle())
@@ -98,7 +97,9 @@ public final class ManifestTable {
         }
         return Optional.ofNullable(cache.computeIfAbsent(
                 capsuleId,
-                id -> known.get(id.toArray()).flatMap(ManifestTable::decode).orElse(null)));
+                id -> rows.get(CatalogueTables.MANIFESTS, id.toArray())
+                        .flatMap(ManifestTable::decode)
+                        .orElse(null)));
     }
 
     /** Forgets the manifest altogether. */
@@ -109,7 +110,7 @@ public final class ManifestTable {
         unshared.remove(id.toArray());
         patches.remove(manifest);
         withdrawalKey(manifest).ifPresent(withdrawals::remove);
-        known.delete(id.toArray());
+        rows.delete(CatalogueTables.MANIFESTS, id.toArray());
         cache.remove(id);
     }
 
@@ -233,7 +234,9 @@ public final class ManifestTable {
 
     /** Returns the manifests that follow this capsule, in the order of their ids. */
     Stream<StoredManifest> after(Optional<Bytes32> capsuleId) {
-        return known.after(capsuleId.map(Bytes32::toArray).orElseGet(() -> new byte[0]))
+        return rows.after(
+                        CatalogueTables.MANIFESTS,
+                        capsuleId.map(Bytes32::toArray).orElseGet(() -> new byte[0]))
                 .flatMap(row -> decode(Objects.requireNonNull(row.value())).stream())
                 .map(Row::stored);
     }

@@ -20,17 +20,19 @@ final class PinnedReceipts {
 
     record Pin(RecordKey key, int kind, boolean settles) {}
 
-    private final CheckedTable table;
+    private final RowTables rows;
     private final Map<Bytes32, List<Pin>> cache = new BoundedMap<>(MAX_CACHED);
 
     PinnedReceipts(RowTables rows) {
-        this.table = new CheckedTable(rows, CatalogueTables.PINNED);
+        this.rows = rows;
     }
 
     List<Pin> of(Bytes32 capsuleId) {
         return cache.computeIfAbsent(
                 capsuleId,
-                id -> table.get(id.toArray()).map(row -> decode(id, row)).orElse(List.of()));
+                id -> rows.get(CatalogueTables.PINNED, id.toArray())
+                        .map(row -> decode(id, row))
+                        .orElse(List.of()));
     }
 
     private static List<Pin> decode(Bytes32 capsuleId, byte[] row) {
@@ -75,7 +77,7 @@ final class PinnedReceipts {
     private void write(Bytes32 capsuleId, List<Pin> pins) {
         cache.put(capsuleId, pins);
         if (pins.isEmpty()) {
-            table.delete(capsuleId.toArray());
+            rows.delete(CatalogueTables.PINNED, capsuleId.toArray());
             return;
         }
         ByteWriter row = new ByteWriter(pins.size() * PIN_BYTES);
@@ -83,6 +85,6 @@ final class PinnedReceipts {
                 .i64(pin.key().cycle())
                 .u8(pin.kind())
                 .u8(pin.settles() ? 1 : 0));
-        table.put(capsuleId.toArray(), row.toArray());
+        rows.put(CatalogueTables.PINNED, capsuleId.toArray(), row.toArray());
     }
 }

@@ -7,29 +7,25 @@ import org.nonos.mesh.state.tree.KeyPages;
 import org.nonos.mesh.state.tree.Prefix;
 
 /** Keeps the pages of a tree in a table. A row's key is a slash, followed by the digits of the page's prefix. */
-record StoredPages(CheckedTable table) implements KeyPages {
-
-    StoredPages(RowTables rows, String table) {
-        this(new CheckedTable(rows, table));
-    }
+record StoredPages(RowTables rows, String table) implements KeyPages {
 
     @Override
     public byte[] read(Prefix place) {
-        return table.get(keyOf(place)).orElseGet(() -> new byte[0]);
+        return rows.get(table, keyOf(place)).orElseGet(() -> new byte[0]);
     }
 
     @Override
     public void write(Prefix place, byte[] keys) {
         if (keys.length == 0) {
-            table.delete(keyOf(place));
+            rows.delete(table, keyOf(place));
         } else {
-            table.put(keyOf(place), keys);
+            rows.put(table, keyOf(place), keys);
         }
     }
 
     @Override
     public void forEach(BiConsumer<Prefix, byte[]> page) {
-        table.after(new byte[0])
+        rows.all(table)
                 .forEach(row -> page.accept(
                         new Prefix(new String(row.key(), StandardCharsets.US_ASCII).substring(1)),
                         Objects.requireNonNull(row.value())));

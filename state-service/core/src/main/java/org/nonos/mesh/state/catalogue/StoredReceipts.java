@@ -13,17 +13,15 @@ import org.nonos.mesh.state.receipt.ReceiptFacts;
 final class StoredReceipts {
 
     private final RowTables rows;
-    private final CheckedTable byId;
     private final ReceiptChecker checker;
 
     StoredReceipts(RowTables rows, ReceiptChecker checker) {
         this.rows = rows;
-        this.byId = new CheckedTable(rows, CatalogueTables.RECEIPTS);
         this.checker = checker;
     }
 
     void put(ReceiptFacts receipt) {
-        byId.put(receipt.id().toArray(), receipt.encoded());
+        rows.put(CatalogueTables.RECEIPTS, receipt.id().toArray(), receipt.encoded());
         receipt.slot()
                 .ifPresent(slot -> rows.put(
                         CatalogueTables.BY_SLOT, slot.toArray(), receipt.id().toArray()));
@@ -33,12 +31,12 @@ final class StoredReceipts {
         get(key.id())
                 .flatMap(ReceiptFacts::slot)
                 .ifPresent(slot -> rows.delete(CatalogueTables.BY_SLOT, slot.toArray()));
-        byId.delete(key.id().toArray());
+        rows.delete(CatalogueTables.RECEIPTS, key.id().toArray());
         rows.delete(CatalogueTables.BY_EXPIRY, key.byCycle());
     }
 
     Optional<ReceiptFacts> get(Bytes32 id) {
-        return byId.get(id.toArray()).flatMap(this::decode);
+        return rows.get(CatalogueTables.RECEIPTS, id.toArray()).flatMap(this::decode);
     }
 
     private Optional<ReceiptFacts> decode(byte[] encoded) {
@@ -62,7 +60,7 @@ final class StoredReceipts {
 
     /** Returns the receipts that follow this one, in the order of their ids. */
     Stream<ReceiptFacts> after(Optional<Bytes32> id) {
-        return byId.after(id.map(Bytes32::toArray).orElseGet(() -> new byte[0]))
+        return rows.after(CatalogueTables.RECEIPTS, id.map(Bytes32::toArray).orElseGet(() -> new byte[0]))
                 .flatMap(row -> decode(Objects.requireNonNull(row.value())).stream());
     }
 

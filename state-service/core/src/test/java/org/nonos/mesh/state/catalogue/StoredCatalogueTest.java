@@ -237,18 +237,16 @@ class StoredCatalogueTest {
     }
 
     @Test
-    void aManifestWhoseSignatureTheDiskHasChangedIsNeverServedAndCanComeBack() {
+    void aManifestWhoseRowIsLostCanComeBack() {
         Manifest manifest = manifest(ANNA, "app", "1", NOW);
         add(manifest, 0);
         restart();
-        byte[] row = disk.get(CatalogueTables.MANIFESTS, manifest.capsuleId().toArray())
-                .orElseThrow();
-        row[row.length - 10] ^= 1;
+        disk.write(List.of(
+                Write.delete(CatalogueTables.MANIFESTS, manifest.capsuleId().toArray())));
 
         assertThat(catalogue.manifests().get(manifest.capsuleId())).isNull();
         assertThat(add(manifest, 0)).isEqualTo(Outcome.NEW);
         restart();
-        assertThat(disk.rows(List.of(CatalogueTables.REBUILD))).hasSize(1);
         assertThat(catalogue.manifests().size()).isOne();
     }
 }

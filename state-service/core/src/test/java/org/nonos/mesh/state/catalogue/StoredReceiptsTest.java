@@ -108,12 +108,12 @@ class StoredReceiptsTest {
     }
 
     @Test
-    void aReceiptThatTheDiskHasChangedIsNotServedAndStillExpires() {
+    void aReceiptWhoseRowIsLostStillExpires() {
         ReceiptFacts receipt = FakeReceipts.inSlot(hash(1), hash(2), 0, 5);
         start();
         table.add(receipt, 0);
         disk.write(rows.take());
-        disk.get(CatalogueTables.RECEIPTS, receipt.id().toArray()).orElseThrow()[40] ^= 1;
+        disk.write(List.of(Write.delete(CatalogueTables.RECEIPTS, receipt.id().toArray())));
         start();
 
         assertThat(table.get(receipt.id())).isNull();

@@ -7,7 +7,7 @@ import org.nonos.mesh.platform.migration.Migration;
 /** Lists the state layer's steps in order. */
 public final class StateMigrations {
 
-    public static final List<Migration<Store>> STEPS = List.of(new UnindexReceipts());
+    public static final List<Migration<Store>> STEPS = List.of(new UnindexReceipts(), new DropRecordChecksums());
 
     private StateMigrations() {}
 }

@@ -103,7 +103,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     StateEngine(Parts parts, Runnable progress) {
         Limits limits =
                 parts.properties().limits().toLimits(Runtime.getRuntime().maxMemory());
-        int damagedRecords = parts.storage().repair();
+        parts.storage().repair();
         Timing timing = parts.properties().toTiming();
         StateCore core = new StateCore(
                 parts.signer().nodeId(),
@@ -116,7 +116,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 parts.clock().getAsLong());
         core.checkClockWith(parts.channels().clock().check()::confirms);
         core.keyRunningTree(parts.runningSecret());
-        parts.findings().recordsDamaged(damagedRecords + parts.storage().restore(core, progress));
+        parts.findings().recordsDamaged(parts.storage().restore(core, progress));
         outbox = new EventOutbox(parts.storage().records(), MAX_UNTAKEN_EVENTS, new SecureRandom().nextLong());
         String name = Layer.STATE.id();
         loop = new LayerLoop<>(

@@ -2,7 +2,6 @@ package org.nonos.mesh.state.service.storage;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -23,26 +22,21 @@ final class IndexRepair {
 
     private IndexRepair() {}
 
-    /** Repairs the store if SQLite or a checksum has shown damage since the last repair. Returns the number of damaged records. */
-    static int ifNeeded(Optional<Store.Damage> damage, Store records) {
+    /** Repairs the store if it was found damaged since the last repair, and returns whether it was. */
+    static boolean ifNeeded(Optional<Store.Damage> damage, Store records) {
         damage.map(it -> new ByteWriter(Long.BYTES).i64(it.foundAtMillis()).toArray())
                 .filter(found -> records.get(REPAIRED, found).isEmpty())
                 .ifPresent(found -> records.commit(
                         List.of(CatalogueTables.rebuildWanted(), Write.put(REPAIRED, found, new byte[0]))));
         if (records.page(CatalogueTables.REBUILD, new byte[0], 1).isEmpty()) {
-            return 0;
+            return false;
         }
         LOG.warn("the state layer's store was damaged, so its indexes are being rebuilt");
-        AtomicInteger damaged = new AtomicInteger();
         CatalogueTables.INDEXES.forEach(table -> records.drain(table, _ -> List.of()));
         for (String table : CatalogueTables.RECORDS) {
-            records.drain(table, row -> {
-                List<Write> moved = CatalogueTables.unindexed(table, row.key(), row.value());
-                damaged.addAndGet(moved.isEmpty() ? 1 : 0);
-                return moved;
-            });
+            records.drain(table, row -> CatalogueTables.unindexed(table, row.key(), row.value()));
         }
         records.drain(CatalogueTables.REBUILD, _ -> List.of());
-        return damaged.get();
+        return true;
     }
 }

@@ -66,8 +66,8 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
                 .anyMatch(entry -> Arrays.equals(Arrays.copyOf(entry.key(), id.length), id));
     }
 
-    /** Repairs the indexes if the store was damaged. It must come before the core is made. Returns the number of damaged records. */
-    public int repair() {
+    /** Repairs the indexes if the store was damaged. It must come before the core is made. Returns whether it was damaged. */
+    public boolean repair() {
         return IndexRepair.ifNeeded(records.lastDamage(), records);
     }
 

@@ -11,6 +11,7 @@ import org.nonos.mesh.kit.store.SqliteStore;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.state.catalogue.CatalogueTables;
+import org.nonos.mesh.state.catalogue.Tables;
 
 class IndexRepairTest {
 
@@ -19,21 +20,20 @@ class IndexRepairTest {
 
     @Test
     void theIndexesAreDeletedOnceAfterEachDamage(@TempDir Path folder) {
-        Optional<Store.Damage> damage = Optional.of(new Store.Damage(1, folder));
+        Optional<Store.Damage> damage = Optional.of(new Store.Damage(1, folder, ""));
         try (Store store = SqliteStore.open(folder.resolve("state.db"))) {
             store.commit(List.of(INDEX_ROW, Write.put(CatalogueTables.RECEIPTS, KEY, new byte[9])));
 
-            assertThat(IndexRepair.ifNeeded(damage, store))
-                    .as("records with a wrong checksum")
-                    .isOne();
+            assertThat(IndexRepair.ifNeeded(damage, store)).isTrue();
+            assertThat(store.get(Tables.RECEIPT, KEY)).contains(new byte[9]);
             assertThat(store.get(INDEX_ROW.table(), KEY)).isEmpty();
 
             store.commit(List.of(INDEX_ROW));
-            assertThat(IndexRepair.ifNeeded(damage, store)).isZero();
+            assertThat(IndexRepair.ifNeeded(damage, store)).isFalse();
             assertThat(store.get(INDEX_ROW.table(), KEY)).isPresent();
 
             store.commit(List.of(CatalogueTables.rebuildWanted()));
-            assertThat(IndexRepair.ifNeeded(Optional.empty(), store)).isZero();
+            assertThat(IndexRepair.ifNeeded(Optional.empty(), store)).isTrue();
             assertThat(store.get(INDEX_ROW.table(), KEY)).isEmpty();
         }
     }
