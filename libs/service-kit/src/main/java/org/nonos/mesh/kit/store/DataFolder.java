@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileLocks;
@@ -127,8 +128,12 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
      * @throws OperatorError when that cannot be done, with a sentence that names the file
      */
     public Store store(String name) {
+        return openStore(name, Set.of());
+    }
+
+    private Store openStore(String name, Set<String> copiedTables) {
         try {
-            return SqliteStore.openMending(path.resolve(name));
+            return SqliteStore.openMending(path.resolve(name), copiedTables);
         } catch (StoreException e) {
             throw new OperatorError(
                     "store-unusable", e.getMessage() + ". " + e.trouble().remedyAtStart(), e);
@@ -137,7 +142,12 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
 
     /** Opens a database as above, and converts it with {@link #migrate}. */
     public Store store(String name, List<Migration<Store>> steps) {
-        Store store = store(name);
+        return store(name, steps, Set.of());
+    }
+
+    /** Opens and converts a database as above. The named tables hold the operator's decisions, and get a second copy. */
+    public Store store(String name, List<Migration<Store>> steps, Set<String> copiedTables) {
+        Store store = openStore(name, copiedTables);
         try {
             migrate(steps, store);
             return store;

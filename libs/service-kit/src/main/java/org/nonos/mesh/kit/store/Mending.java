@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.store.Store.Damage;
 import org.nonos.mesh.platform.file.DurableFiles;
@@ -26,6 +27,8 @@ import org.slf4j.LoggerFactory;
  * Replaces a damaged file by one with all that can still be read, and sets the damaged one aside under a name with the
  * time. The new file is made as {@code *.mending} and is complete once it is called {@code *.mended}; from there on a
  * crash is made good at the next {@link #open}.
+ *
+ * <p>Commits pass through here too, because mending needs their {@link CommitCount} and the {@link SecondCopy}.
  */
 final class Mending {
 
@@ -48,12 +51,16 @@ final class Mending {
 
     private final Path file;
     private final Path folder;
+    private final CommitCount commits;
+    private final SecondCopy copy;
     private volatile @Nullable Damage last;
     private boolean hasCheckedRows;
 
-    Mending(Path file) {
+    Mending(Path file, Set<String> copiedTables) {
         this.file = file.toAbsolutePath();
         this.folder = Objects.requireNonNull(this.file.getParent(), "a file stands in a folder");
+        this.commits = new CommitCount(beside("-commits"));
+        this.copy = new SecondCopy(beside("-copy"), copiedTables);
     }
 
     Optional<Damage> last() {
@@ -75,6 +82,8 @@ final class Mending {
         SqliteFile sqlite = SqliteFile.openConverted(file);
         try {
             last = lastOf(sqlite);
+            commits.resume(sqlite);
+            copy.refresh(sqlite);
             return sqlite;
         } catch (SQLException e) {
             sqlite.closeQuietly();
@@ -82,11 +91,36 @@ final class Mending {
         }
     }
 
+    void commit(SqliteFile sqlite, List<Write> writes, boolean synced) throws SQLException {
+        copy.write(sqlite, writes, synced);
+        if (synced) {
+            commits.commit(sqlite, writes);
+        } else {
+            sqlite.write(writes);
+        }
+    }
+
+    /** Closes the files beside the store's. They are opened again when they are needed. */
+    void release() {
+        copy.close();
+        commits.close();
+    }
+
+    /** Follows the closing of a store that worked until then. */
+    void finish() {
+        if (Files.notExists(beside("-wal"))) {
+            commits.delete();
+        }
+    }
+
     private boolean isSound() throws SQLException {
-        if (!hasSoundHeader()) {
+        if (!PageFile.hasSoundHeader(file)) {
             return false;
         }
         try (SqliteFile sqlite = SqliteFile.open(file)) {
+            if (commits.isAheadOf(sqlite) || (copy.exists() && sqlite.schema().isEmpty())) {
+                return false;
+            }
             long bytes = file.toFile().length();
             if (!hasCheckedRows && bytes <= MAX_ROW_CHECKED_BYTES) {
                 sqlite.checkRows();
@@ -98,15 +132,6 @@ final class Mending {
                 return false;
             }
             throw e;
-        }
-    }
-
-    private boolean hasSoundHeader() {
-        try {
-            return PageFile.hasSoundHeader(file);
-        } catch (IOException _) {
-            // SQLite meets the same error, and the operator is told of it then.
-            return true;
         }
     }
 
@@ -135,17 +160,25 @@ final class Mending {
         sqlite.write(writes);
     }
 
-    private static String lossOf(Salvage.Result saved) {
+    private static String lossOf(Salvage.Result saved, Set<String> restored, boolean lacksCommits) {
         List<String> sentences = new ArrayList<>();
         if (!saved.damagedTables().isEmpty()) {
-            sentences.add("The damage was in the "
-                    + Plurals.form(saved.damagedTables().size(), "table ", "tables ")
-                    + String.join(", ", saved.damagedTables()) + ".");
+            sentences.add("The damage was in " + named(saved.damagedTables()) + ".");
         }
         if (!saved.schemaIsWhole()) {
             sentences.add("The list of tables was damaged, so any table may have lost rows.");
         }
+        if (lacksCommits && !saved.damagedTables().contains(CommitCount.TABLE)) {
+            sentences.add("The newest changes are missing, because the write-ahead log was damaged or lost.");
+        }
+        if (!restored.isEmpty()) {
+            sentences.add("A second copy has restored " + named(restored) + ".");
+        }
         return String.join(" ", sentences);
+    }
+
+    private static String named(Set<String> tables) {
+        return Plurals.form(tables.size(), "the table ", "the tables ") + String.join(", ", tables);
     }
 
     /** @throws StoreException when the disk has damaged the file too often, or does not take a new one */
@@ -155,15 +188,14 @@ final class Mending {
         Path aside = beside(".damaged-" + TIME.format(Instant.ofEpochMilli(now)));
         Path fresh = beside(".mending");
         try {
-            for (String suffix : List.of("", "-wal", "-shm", "-journal")) {
-                Files.deleteIfExists(beside(".mending" + suffix));
-            }
+            SqliteFile.delete(fresh);
             Salvage.Result saved;
             String loss;
             try (SqliteFile sqlite = SqliteFile.open(fresh)) {
                 sqlite.syncCommits(false);
                 saved = Salvage.copy(file, sqlite);
-                loss = lossOf(saved);
+                loss = lossOf(saved, copy.restoreInto(sqlite), commits.isAheadOf(sqlite));
+                commits.catchUp(sqlite);
                 sqlite.syncCommits(true);
                 record(new Damage(now, aside, loss), sqlite);
                 sqlite.intoOneFile();

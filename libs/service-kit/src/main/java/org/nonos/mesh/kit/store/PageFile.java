@@ -56,12 +56,12 @@ final class PageFile implements Closeable {
     }
 
     /**
-     * Returns whether the file is empty, or has whole pages and the header fields that are the same in all stores. SQLite takes other values
+     * Returns whether the file is empty, or has a first page with the header fields that are the same in all stores. SQLite takes other values
      * for a read-only file or a newer format, and does not call them damage.
      */
-    static boolean hasSoundHeader(Path file) throws IOException {
-        long length = Files.exists(file) ? Files.size(file) : 0;
-        if (length == 0 || length % PAGE_BYTES != 0) {
+    static boolean hasSoundHeader(Path file) {
+        long length = file.toFile().length();
+        if (length < PAGE_BYTES) {
             return length == 0;
         }
         try (InputStream in = Files.newInputStream(file)) {
@@ -73,6 +73,9 @@ final class PageFile implements Closeable {
                     && header.getInt(52) == 0
                     && Integer.compareUnsigned(header.getInt(56), 1) <= 0
                     && header.getInt(64) == 0;
+        } catch (IOException _) {
+            // SQLite meets the same error, and the operator is told of it then.
+            return true;
         }
     }
 

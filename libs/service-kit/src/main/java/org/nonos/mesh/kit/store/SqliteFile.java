@@ -1,6 +1,8 @@
 package org.nonos.mesh.kit.store;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -92,6 +94,13 @@ final class SqliteFile implements AutoCloseable {
         } catch (SQLException e) {
             opened.closeQuietly();
             throw e;
+        }
+    }
+
+    /** Deletes a file that is not open, and first what SQLite keeps beside it. */
+    static void delete(Path file) throws IOException {
+        for (String suffix : List.of("-wal", "-shm", "-journal", "")) {
+            Files.deleteIfExists(file.resolveSibling(file.getFileName() + suffix));
         }
     }
 

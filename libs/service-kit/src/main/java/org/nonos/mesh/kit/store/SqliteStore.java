@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Write;
@@ -48,7 +49,12 @@ public final class SqliteStore implements Store {
      * @throws StoreException as {@link #open}, but for damage only when it comes again and again
      */
     public static SqliteStore openMending(Path file) {
-        SqliteStore store = new SqliteStore(file, new Mending(file));
+        return openMending(file, Set.of());
+    }
+
+    /** Opens the file as above. The named tables are also kept in a second file, from which mending restores them. */
+    public static SqliteStore openMending(Path file, Set<String> copiedTables) {
+        SqliteStore store = new SqliteStore(file, new Mending(file, copiedTables));
         store.attempt("open", sqlite -> true);
         return store;
     }
@@ -75,7 +81,11 @@ public final class SqliteStore implements Store {
                         "cannot write " + file + ": " + StoreTrouble.MISSING.sentence(), StoreTrouble.MISSING, null);
             }
             sqlite.syncCommits(synced);
-            sqlite.write(writes);
+            if (mending == null) {
+                sqlite.write(writes);
+            } else {
+                mending.commit(sqlite, writes, synced);
+            }
             return true;
         });
     }
@@ -180,6 +190,9 @@ public final class SqliteStore implements Store {
         if (old != null) {
             old.closeQuietly();
         }
+        if (mending != null) {
+            mending.release();
+        }
     }
 
     /** For tests: the file does not grow beyond this, as on a disk that is full. */
@@ -192,7 +205,11 @@ public final class SqliteStore implements Store {
 
     @Override
     public synchronized void close() {
+        boolean worked = opened != null;
         closed = true;
         reopenNext();
+        if (worked && mending != null) {
+            mending.finish();
+        }
     }
 }

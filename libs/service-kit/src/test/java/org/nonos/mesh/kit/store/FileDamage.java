@@ -5,6 +5,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.stream.Stream;
 
 /** Does to a store's files what a bad disk does. The files change in place, so an open store sees it too. */
 public final class FileDamage {
@@ -42,6 +43,15 @@ public final class FileDamage {
         try (RandomAccessFile raw = new RandomAccessFile(file.toFile(), "rw")) {
             raw.seek((number - 1) * PAGE_BYTES);
             raw.write(new byte[PAGE_BYTES]);
+        }
+    }
+
+    /** Copies the files of an open store, which are then as a killed process leaves them. */
+    public static void copyAsAfterAKill(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.list(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(file.getFileName()));
+            }
         }
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
@@ -24,6 +25,9 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
 
     private static final int BATCH_ROWS = 1_024;
 
+    /** No peer can supply the deny list, the pins and unlisted marks, what follows keep, or the keys of private releases. */
+    private static final Set<String> DECISIONS = Set.of(Tables.DENIED, Tables.MARK, Tables.CLAIM, Tables.ACCESS);
+
     /** Content lies in folders that are named by the first two digits of capsule ids. */
     static final String CONTENT_FOLDERS = "[0-9a-f][0-9a-f]";
 
@@ -32,7 +36,7 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
         DataFolder folder = DataFolder.open(path);
         try {
             ContentStore content = ContentStore.open(path.resolve("content"));
-            return new StateStorage(folder, folder.store("state.db", StateMigrations.STEPS), content);
+            return new StateStorage(folder, folder.store("state.db", StateMigrations.STEPS, DECISIONS), content);
         } catch (IOException e) {
             folder.close();
             throw DataFolder.unusable("the folder " + path + " cannot be used", e, path);
