@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -28,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.kit.local.Calls;
 import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.local.LocalTransport;
+import org.nonos.mesh.kit.store.FileDamage;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
@@ -52,6 +58,7 @@ import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.catalogue.CatalogueTables;
 import org.nonos.mesh.state.catalogue.DenyList;
 import org.nonos.mesh.state.service.storage.ContentRecovery;
 
@@ -267,6 +274,91 @@ public class StateServiceTest {
                 && first.state().capsules(CapsulesRequest.getDefaultInstance()).getCapsulesCount() == 1
                 && capsule(first, id).getHeld());
         assertThat(content(first, id)).isEqualTo(content);
+    }
+
+    @Test
+    void aRunningNodeRepairsItsRecordsAndCountsOnlyWhatItHas() throws Exception {
+        publish(second, "spoilt from afar", "", new byte[] {1});
+        publish(second, "intact", "", new byte[] {2});
+        await(() -> manifestsOf(first) == 2);
+        second.stop();
+
+        damageRecordsOfFirst("spoilt from afar");
+        // The core may have the manifest in its cache, so another reader makes sure that the row is read.
+        first.runtime.storage().records().scan(CatalogueTables.MANIFESTS, (_, _) -> {});
+
+        awaitDespiteRepair(() -> listedBy(first) == 1 && manifestsOf(first) == 1);
+        await(() -> first.state().status(Empty.getDefaultInstance()).getFindingsList().stream()
+                .anyMatch(finding -> finding.getCode().equals("STATE-STORE-MENDED")
+                        && finding.getSentence().contains("known_manifests")));
+        second.start();
+        await(() -> second.runtime.isUp());
+        first.linkToOther();
+        second.linkToOther();
+        await(() -> listedBy(first) == 2 && manifestsOf(first) == 2);
+    }
+
+    @Test
+    void aHeldCapsuleGetsItsDamagedManifestBackWithoutAPeer() throws Exception {
+        second.stop();
+        byte[] content = {1, 2, 3};
+        ByteString id =
+                publish(first, "spoilt at home", "", content).getCapsule().getCapsuleId();
+        Path manifest = Path.of(contentOfFirst(id) + ContentRecovery.MANIFEST);
+        await(() -> Files.exists(manifest));
+
+        first.stop();
+        FileDamage.flipBitIn(folder.resolve("node0/state/state.db"), Files.readAllBytes(manifest), 0);
+        first.start();
+
+        awaitDespiteRepair(() -> listedBy(first) == 1 && capsule(first, id).getHeld());
+        assertThat(content(first, id)).isEqualTo(content);
+        second.start();
+        await(() -> second.runtime.isUp());
+    }
+
+    @Test
+    void theDenyListOutlivesAFileOfWhichNothingIsLeft() throws Exception {
+        first.state()
+                .deny(DenyRequest.newBuilder()
+                        .setDenied(true)
+                        .addHashes(first.id())
+                        .build());
+        first.stop();
+        Files.write(folder.resolve("node0/state/state.db"), new byte[FileDamage.PAGE_BYTES]);
+        first.start();
+        await(() -> first.runtime.isUp());
+
+        assertThat(first.state().denied(Empty.getDefaultInstance()).getHashesList())
+                .containsExactly(first.id());
+    }
+
+    /** Changes a manifest through a second connection, because the node's own one would not read a cached page again. */
+    private void damageRecordsOfFirst(String capsuleName) throws SQLException {
+        Path file = folder.resolve("node0/state/state.db");
+        try (Connection other = DriverManager.getConnection("jdbc:sqlite:" + file + "?busy_timeout=60000");
+                Statement sql = other.createStatement()) {
+            sql.executeUpdate("UPDATE r_known_manifests SET v = unhex(replace(hex(v), hex('" + capsuleName
+                    + "'), hex(upper('" + capsuleName + "'))))");
+        }
+    }
+
+    private static void awaitDespiteRepair(BooleanSupplier condition) {
+        await(() -> {
+            try {
+                return condition.getAsBoolean();
+            } catch (StatusRuntimeException repairing) {
+                return false;
+            }
+        });
+    }
+
+    private static int listedBy(TwoNodes.Node node) {
+        return node.state().capsules(CapsulesRequest.getDefaultInstance()).getCapsulesCount();
+    }
+
+    private static long manifestsOf(TwoNodes.Node node) {
+        return node.state().roots(Empty.getDefaultInstance()).getManifests();
     }
 
     private boolean tellsOfLostRecords() {

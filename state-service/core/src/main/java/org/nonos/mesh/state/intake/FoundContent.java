@@ -67,6 +67,10 @@ public final class FoundContent {
             Optional<Manifest> beside = file.manifest()
                     .flatMap(bytes -> Manifest.decode(bytes).asOptional())
                     .filter(manifest -> manifest.capsuleId().equals(id));
+            if (catalogue.holds(id) && catalogue.manifest(id) == null) {
+                // A damaged store has lost only the manifest.
+                beside.ifPresent(manifest -> takeRecords(manifest, file, out));
+            }
             releaseIfUnchecked(id, out);
             if (catalogue.denied().contains(id)) {
                 // A crash came between the denial and the deletion.
@@ -79,13 +83,17 @@ public final class FoundContent {
                     if (heldBefore.add(id)) {
                         catalogue.use(id);
                     }
-                    intake.manifest(manifest.encode(), out);
-                    intake.privately().manifest(manifest, out);
-                    intake.proofs().privately(manifest, file.proof().stream().toList(), out);
+                    takeRecords(manifest, file, out);
                 });
             }
         }
         fruitlessManifests = -1;
+    }
+
+    private void takeRecords(Manifest manifest, ContentFile file, Effects<StateEffect> out) {
+        intake.manifest(manifest.encode(), out);
+        intake.privately().manifest(manifest, out);
+        intake.proofs().privately(manifest, file.proof().stream().toList(), out);
     }
 
     /** A damaged store can lose the comparison with a capsule's proof and keep the rest. The capsule is then checked again. */

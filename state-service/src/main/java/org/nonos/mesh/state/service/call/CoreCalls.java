@@ -2,8 +2,13 @@ package org.nonos.mesh.state.service.call;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.kit.loop.LayerLoop.BusyException;
@@ -18,6 +23,11 @@ public final class CoreCalls {
     private static final long QUICK_MILLIS = 400;
 
     private final LayerLoop<StateInput, ?> loop;
+
+    /** Each entry ends one call that waits. The loop refuses more than {@link LayerLoop#MAX_ASKS} calls. */
+    private final Set<Consumer<Throwable>> waiting = ConcurrentHashMap.newKeySet();
+
+    private volatile @Nullable LayerRefusal ended;
 
     public CoreCalls(LayerLoop<StateInput, ?> loop) {
         this.loop = loop;
@@ -67,10 +77,28 @@ public final class CoreCalls {
         };
     }
 
+    /** Ends the calls that wait, and all later ones, with UNAVAILABLE and this refusal. */
+    public void refuseAll(LayerRefusal refusal) {
+        ended = refusal;
+        waiting.forEach(fail -> fail.accept(refusal.as(Status.UNAVAILABLE)));
+    }
+
+    private void requireRunning() {
+        LayerRefusal refusal = ended;
+        if (refusal != null) {
+            throw refusal.as(Status.UNAVAILABLE);
+        }
+    }
+
     private <A> A ask(Function<Ask<A>, StateInput> question, long patienceMillis) {
+        requireRunning();
+        CompletableFuture<A> answer = loop.ask(question, patienceMillis);
+        Consumer<Throwable> fail = answer::completeExceptionally;
+        waiting.add(fail);
         try {
-            return loop.ask(question, patienceMillis).get();
+            return answer.get();
         } catch (ExecutionException e) {
+            requireRunning();
             throw e.getCause() instanceof BusyException
                     ? LayerRefusal.noFreePlace("The state layer is overloaded; try again.")
                     : Status.UNAVAILABLE
@@ -80,6 +108,8 @@ public final class CoreCalls {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Status.CANCELLED.withCause(e).asRuntimeException();
+        } finally {
+            waiting.remove(fail);
         }
     }
 }

@@ -69,6 +69,11 @@ public final class EventOutbox {
                 Write.put(TABLE, new ByteWriter().i64(++lastNumber).i64(run).toArray(), kept.toByteArray()));
     }
 
+    /** Tells the gateway's readers that a damaged store may have lost events that waited here. */
+    void keepGap() {
+        store.commit(keep(GAP));
+    }
+
     static boolean hasEvent(List<Write> writes) {
         return writes.stream().anyMatch(write -> write.table().equals(TABLE));
     }
@@ -86,14 +91,18 @@ public final class EventOutbox {
                 .toList());
         synchronized (this) {
             rows -= stored;
-            if (waiting != null) {
-                waiting.onError(Status.ABORTED
-                        .withDescription("Another call has asked for the events.")
-                        .asRuntimeException());
-            }
+            abort("Another call has asked for the events.");
             waiting = answer;
         }
         answerWaiting();
+    }
+
+    /** Ends the call that waits for events, if there is one. The gateway then asks again. */
+    synchronized void abort(String reason) {
+        if (waiting != null) {
+            waiting.onError(Status.ABORTED.withDescription(reason).asRuntimeException());
+            waiting = null;
+        }
     }
 
     /** Call this after events have been committed. */

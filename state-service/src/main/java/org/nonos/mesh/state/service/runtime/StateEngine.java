@@ -3,6 +3,7 @@ package org.nonos.mesh.state.service.runtime;
 import io.grpc.StatusRuntimeException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -13,11 +14,13 @@ import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.GossipClient;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.TrustClient;
 import org.nonos.mesh.kit.loop.CoreLoop;
 import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.kit.loop.LayerLoop;
+import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.local.gateway.OperatorEvent;
 import org.nonos.mesh.protocol.core.FromAfar;
 import org.nonos.mesh.protocol.core.LayerCore;
@@ -52,7 +55,7 @@ import org.nonos.mesh.state.service.transfer.CoreInbox;
 import org.nonos.mesh.state.service.transfer.FarStreams;
 import org.nonos.mesh.state.service.transfer.ServedStreams;
 
-/** The state layer at work: its core in a loop, and all that carries out what the core wants. Exists once the node's identity is known. */
+/** The state layer at work: its core in a loop, and all that carries out what the core wants. Exists once the node's identity is known, and is replaced when its store is found damaged. */
 public final class StateEngine implements EffectHandler<StateEffect>, AutoCloseable {
 
     private static final long TICK_MILLIS = 200;
@@ -80,6 +83,13 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     private final SourceSubscription sources;
     private final RecordBudget budget;
     private final long cacheLimitBytes;
+    private final StateStorage storage;
+
+    /** The indexes were repaired after this damage. After a newer one, they no longer fit the records. */
+    private final Optional<Store.Damage> knownDamage;
+
+    private final Runnable onOutdated;
+    private volatile boolean outdated;
     private boolean hasNewEvents;
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
             2, Thread.ofPlatform().name("mesh-state-timer-", 0).daemon(true).factory());
@@ -99,11 +109,17 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
             StateFindings findings,
             LongSupplier clock) {}
 
-    /** @param progress runs after each stored record that has been read */
-    StateEngine(Parts parts, Runnable progress) {
+    /**
+     * @param progress runs after each stored record that has been read
+     * @param onOutdated runs once on the core's thread after new damage, when this engine has made its last commit
+     */
+    StateEngine(Parts parts, Runnable progress, Runnable onOutdated) {
+        this.storage = parts.storage();
+        this.onOutdated = onOutdated;
+        this.knownDamage = storage.records().lastDamage();
         Limits limits =
                 parts.properties().limits().toLimits(Runtime.getRuntime().maxMemory());
-        parts.storage().repair();
+        boolean repaired = parts.storage().repair();
         Timing timing = parts.properties().toTiming();
         StateCore core = new StateCore(
                 parts.signer().nodeId(),
@@ -118,12 +134,15 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
         core.keyRunningTree(parts.runningSecret());
         parts.findings().recordsDamaged(parts.storage().restore(core, progress));
         outbox = new EventOutbox(parts.storage().records(), MAX_UNTAKEN_EVENTS, new SecureRandom().nextLong());
+        if (repaired) {
+            outbox.keepGap();
+        }
         String name = Layer.STATE.id();
         loop = new LayerLoop<>(
                 name,
                 new CoreLoop<>(
                         name,
-                        storingEvents(core),
+                        untilDamaged(storingEvents(core)),
                         parts.clock(),
                         this,
                         parts.storage().records(),
@@ -136,12 +155,12 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 StateFindings.NO_GATEWAY);
         calls = new CoreCalls(loop);
         ContentRoom room = parts.storage().content().room();
-        StateProperties.StorageSettings storage = parts.properties().storage();
+        StateProperties.StorageSettings settings = parts.properties().storage();
         room.limit(
-                storage.quotaBytes(),
-                storage.floorBytes(room.diskBytes()),
-                (bytes, wantedFor, files) -> evict(bytes, storage.evicts(), wantedFor, files));
-        cacheLimitBytes = storage.cacheLimitBytes(room.diskBytes());
+                settings.quotaBytes(),
+                settings.floorBytes(room.diskBytes()),
+                (bytes, wantedFor, files) -> evict(bytes, settings.evicts(), wantedFor, files));
+        cacheLimitBytes = settings.cacheLimitBytes(room.diskBytes());
         budget = new RecordBudget(parts.storage().records()::usedBytes, room, now -> {
             parts.findings().recordRoom(now);
             tell(new StateInput.RecordRoomChanged(now));
@@ -216,6 +235,30 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
         });
     }
 
+    /** A step that has met damage has seen rows missing that its indexes name. Nothing that it or a later step decides is carried out. */
+    private LayerCore<StateInput, StateEffect> untilDamaged(LayerCore<StateInput, StateEffect> core) {
+        return (input, clocks, out) -> {
+            if (hasNewDamage()) {
+                return;
+            }
+            List<StateEffect> decided = new ArrayList<>();
+            try {
+                core.step(input, clocks, decided::add);
+            } catch (RuntimeException e) {
+                if (!hasNewDamage()) {
+                    throw e;
+                }
+            }
+            if (!hasNewDamage()) {
+                out.addAll(decided);
+            }
+        };
+    }
+
+    private boolean hasNewDamage() {
+        return !storage.records().lastDamage().equals(knownDamage);
+    }
+
     private Eviction evict(long bytes, boolean anyCopy, Optional<Bytes32> wantedFor, List<StoredContent> files) {
         try {
             return calls.<Eviction>ask(ask -> new StateInput.MakeRoom(bytes, anyCopy, wantedFor, files, ask));
@@ -239,6 +282,20 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
             hasNewEvents = false;
             outbox.answerWaiting();
         }
+        if (!outdated && hasNewDamage()) {
+            outdated = true;
+            onOutdated.run();
+        }
+    }
+
+    /** Closes an outdated engine. Its process goes on, so it also ends the calls and reservations that a stop would have ended. */
+    void retire() {
+        calls.refuseAll(new LayerRefusal(
+                LayerRefusal.STARTING, "The state layer is repairing its damaged store. Try again shortly."));
+        outbox.abort("The state layer is repairing its damaged store.");
+        servedStreams.closeAll();
+        close();
+        storage.content().room().forgetCore();
     }
 
     StateEngine start() {
@@ -264,7 +321,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
 
     /** Frames are dropped when there is no room. All else waits for it, and whoever sends it; then it goes in late. */
     public void tell(StateInput input) {
-        if (!loop.tell(input) && !(input instanceof FromAfar)) {
+        if (!outdated && !loop.tell(input) && !(input instanceof FromAfar)) {
             loop.tellSurely(input);
         }
     }

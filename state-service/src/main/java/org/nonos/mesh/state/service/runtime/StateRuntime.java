@@ -145,6 +145,20 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
         }
     }
 
+    /** Starts the layer anew within the process, which rebuilds its indexes and roots from the records that are left. */
+    private void replaceEngine() {
+        StateEngine outdated;
+        synchronized (this) {
+            progress.begin();
+            outdated = engine;
+            engine = null;
+        }
+        if (outdated != null && !closed) {
+            outdated.retire();
+            bringUp();
+        }
+    }
+
     private void pause() {
         try {
             Thread.sleep(RETRY_MILLIS);
@@ -176,7 +190,8 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
                         refusals,
                         findings,
                         channels.clock()),
-                progress::recordRead);
+                progress::recordRead,
+                () -> Thread.ofVirtual().name("mesh-state-repair").start(this::replaceEngine));
         synchronized (this) {
             if (closed) {
                 fresh.close();

@@ -162,6 +162,12 @@ public final class ContentRoom {
         reservations.remove(transferId);
     }
 
+    /** Frees the room that the fetches of a closed core have reserved, and asks that core for no more evictions. */
+    public synchronized void forgetCore() {
+        reservations.clear();
+        evictor = (_, _, _) -> Eviction.IMPOSSIBLE;
+    }
+
     /** Before a file is written up to this length. A reservation does not hold against other programs that fill the disk. */
     void extend(StoredContent file) throws NoRoomException {
         synchronized (this) {

@@ -220,7 +220,7 @@ final class ServedStream implements StreamObserver<StreamData> {
         return !answers.isEmpty() && !sending;
     }
 
-    private void finish(String failure) {
+    void finish(String failure) {
         try {
             synchronized (out) {
                 if (!over) {

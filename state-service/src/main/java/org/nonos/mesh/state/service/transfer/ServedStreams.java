@@ -80,6 +80,10 @@ public final class ServedStreams {
         streams.values().forEach(ServedStream::closeIfIdle);
     }
 
+    public void closeAll() {
+        streams.values().forEach(stream -> stream.finish("the node is starting anew"));
+    }
+
     void refused(String code) {
         refusals.count(code);
     }
