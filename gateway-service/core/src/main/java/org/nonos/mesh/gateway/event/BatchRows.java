@@ -42,19 +42,38 @@ public final class BatchRows {
             ByteReader in = new ByteReader(Journal.valueOf(row));
             return new Entry(Journal.idOf(row.key()), FeedId.read(in), in.u32(), in.u16(), in.u16(), in.i64());
         }
+
+        /** Makes the entry anew from a row of {@link #CONTENT}. The batch then counts as born when this node heard of it. */
+        static Entry ofContent(Write row) {
+            ByteReader in = new ByteReader(Journal.valueOf(row));
+            long heardAtMillis = in.i64();
+            Bytes32 _ = in.bytes32();
+            int bytes = in.remaining();
+            EventBatch batch = EventBatch.readBody(in);
+            return new Entry(
+                    Journal.idOf(row.key()),
+                    batch.feed(),
+                    batch.number(),
+                    batch.events().size(),
+                    bytes,
+                    heardAtMillis);
+        }
+
+        Write rowIn(String table) {
+            ByteWriter row = feed.writeTo(new ByteWriter())
+                    .u32(number)
+                    .u16(count)
+                    .u16(bytes)
+                    .i64(bornAtMillis);
+            return Write.put(table, Journal.keyOf(lastId), row.toArray());
+        }
     }
 
     public static List<Write> put(Entry entry, EventBatch.Verified batch, long heardAtMillis) {
         byte[] key = Journal.keyOf(entry.lastId());
-        ByteWriter index = entry.feed()
-                .writeTo(new ByteWriter())
-                .u32(entry.number())
-                .u16(entry.count())
-                .u16(entry.bytes())
-                .i64(entry.bornAtMillis());
         ByteWriter content =
                 new ByteWriter().i64(heardAtMillis).bytes32(batch.keyHash()).bytes(batch.encoded());
-        return List.of(Write.put(INDEX, key, index.toArray()), Write.put(CONTENT, key, content.toArray()));
+        return List.of(entry.rowIn(INDEX), Write.put(CONTENT, key, content.toArray()));
     }
 
     static List<Write> delete(Entry entry) {

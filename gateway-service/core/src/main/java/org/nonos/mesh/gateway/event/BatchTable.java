@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.nonos.mesh.gateway.event.BatchRows.Entry;
 import org.nonos.mesh.gateway.event.EventMessage.Span;
 import org.nonos.mesh.gateway.event.FeedId.Topic;
@@ -45,6 +46,7 @@ public final class BatchTable {
     private final SequencedMap<FeedId, Feed> spent = new LinkedHashMap<>();
 
     private final Set<Feed> unsaved = new HashSet<>();
+    private final LostBatches lost;
     private final FairEviction bytes;
     private final FairEviction feeds;
     private EstablishedNodes established = EstablishedNodes.NONE;
@@ -56,6 +58,7 @@ public final class BatchTable {
         this.self = self;
         this.limits = limits;
         this.journal = journal;
+        this.lost = new LostBatches(rows);
         this.bytes = new FairEviction(self, limits.operatorBytes());
         this.feeds = new FairEviction(self, EventLimits.MAX_FEEDS);
         rows.after(FEEDS, new byte[0], Integer.MAX_VALUE).stream()
@@ -110,8 +113,7 @@ public final class BatchTable {
 
     /** Returns what this node can offer of each feed. */
     List<Span> spans() {
-        return feedsByRun.values().stream()
-                .flatMap(runs -> runs.values().stream())
+        return liveFeeds()
                 .filter(feed -> feed.id.run() != FeedId.LOCAL_RUN)
                 .map(feed -> new Span(feed.id, feed.batches.firstKey(), feed.batches.lastKey()))
                 .toList();
@@ -128,6 +130,14 @@ public final class BatchTable {
 
     /** Stores a batch that this node lacks, and evicts others if there is no room. */
     void add(EventBatch.Verified batch, long ageMillis, long wallMillis, List<Write> writes) {
+        Entry entry = lost.take(batch, writes).orElseGet(() -> newEntry(batch, ageMillis, wallMillis));
+        index(entry);
+        writes.addAll(BatchRows.put(entry, batch, wallMillis));
+        makeRoom(feeds, writes);
+        makeRoom(bytes, writes);
+    }
+
+    private Entry newEntry(EventBatch.Verified batch, long ageMillis, long wallMillis) {
         int count = batch.batch().events().size();
         // A peer can claim any age, so even the oldest batch stays long enough for readers to get it.
         long bornAtMillis = wallMillis - Math.min(ageMillis, limits.retentionMillis() / 7 * 6);
@@ -135,10 +145,49 @@ public final class BatchTable {
         if (entry.number() > feed(entry.feed()).highest() + 1) {
             journal.lost(Journal.subjectOfTopic(entry.feed().topic().type()), entry.lastId() - count + 1);
         }
-        index(entry);
-        writes.addAll(BatchRows.put(entry, batch, wallMillis));
-        makeRoom(feeds, writes);
-        makeRoom(bytes, writes);
+        return entry;
+    }
+
+    /**
+     * Makes the index fit the batches that a damaged store still has, and writes again what is known only from memory. A lost batch does
+     * not count as evicted, so it is fetched again.
+     *
+     * @param committedId is an id up to which all batches have been committed
+     */
+    void repair(Rows rows, long committedId, List<Write> writes) {
+        NavigableMap<Long, Entry> missing = new TreeMap<>(byId.headMap(committedId, true));
+        List<Entry> unlisted = new ArrayList<>();
+        Journal.forEachRow(rows, BatchRows.CONTENT, row -> {
+            long id = Journal.idOf(row.key());
+            if (missing.remove(id) == null && id <= committedId) {
+                unlisted.add(Entry.ofContent(row));
+            }
+        });
+        for (Entry entry : missing.values()) {
+            remove(feed(entry.feed()), entry, writes);
+            lost.add(entry, writes);
+        }
+        for (Entry entry : unlisted) {
+            if (feed(entry.feed())
+                    .lacking(new Span(entry.feed(), entry.number(), entry.number()))
+                    .isPresent()) {
+                index(entry);
+            } else {
+                writes.addAll(BatchRows.delete(entry));
+            }
+        }
+        byId.values().forEach(entry -> writes.add(entry.rowIn(BatchRows.INDEX)));
+        Stream.concat(liveFeeds(), spent.values().stream())
+                .forEach(feed -> writes.add(Write.put(FEEDS, feed.id.key(), feed.row())));
+    }
+
+    /** Returns whether some feed lacks a batch before its last one that it has not evicted. */
+    boolean hasHoles() {
+        return liveFeeds().anyMatch(feed -> feed.batches.size() < feed.highest() - feed.evictedUpTo);
+    }
+
+    private Stream<Feed> liveFeeds() {
+        return feedsByRun.values().stream().flatMap(runs -> runs.values().stream());
     }
 
     private void index(Entry entry) {
@@ -195,12 +244,17 @@ public final class BatchTable {
     }
 
     private void evictOldest(Feed feed, List<Write> writes) {
-        Entry entry = feed.batches.pollFirstEntry().getValue();
+        Entry entry = feed.oldest();
         journal.lost(Journal.subjectOfTopic(feed.id.topic().type()), entry.lastId());
+        feed.evictedUpTo = entry.number();
+        remove(feed, entry, writes);
+    }
+
+    private void remove(Feed feed, Entry entry, List<Write> writes) {
+        feed.batches.remove(entry.number());
         byId.remove(entry.lastId());
         byAge.remove(entry);
         count(feed, entry, -1);
-        feed.evictedUpTo = entry.number();
         writes.addAll(BatchRows.delete(entry));
         writes.add(Write.put(FEEDS, feed.id.key(), feed.row()));
         if (feed.batches.isEmpty()) {

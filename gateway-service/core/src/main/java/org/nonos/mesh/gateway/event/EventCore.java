@@ -31,6 +31,7 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
 
     private final Journal journal;
     private final BatchTable table;
+    private final JournalRepair repair;
     private final EventExchange exchange;
     private final OwnFeeds ownFeeds;
     private long visibleId;
@@ -46,7 +47,8 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
             Clocks now) {
         this.journal = journal;
         this.table = new BatchTable(own.classical().nodeId(), limits, journal, rows);
-        this.exchange = new EventExchange(own, table, new MissedFeeds(journal, rows), rows, mesh);
+        this.repair = new JournalRepair(rows, journal, table);
+        this.exchange = new EventExchange(own, table, repair, new MissedFeeds(journal, rows), rows, mesh);
         this.ownFeeds = new OwnFeeds(own, random, table, exchange, limits, mesh, now.steadyMillis());
     }
 
@@ -80,6 +82,10 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
             }
             case EventInput.Send it -> ownFeeds.send(it, step);
             case EventInput.Seal _ -> ownFeeds.seal(step);
+            case EventInput.Repair it -> {
+                repair.run(it, step);
+                exchange.summariseToAll(step);
+            }
             case EventInput.ListNewest it -> step.answer(it.ask(), table.newest(it.beforeId(), it.limit()));
             case EventInput.Gossiped it ->
                 OperatorEvent.parse(it.event())
@@ -91,7 +97,7 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
             case EventInput.LinkDown it -> exchange.linkDown(it.peer());
             case EventInput.FrameIn it -> exchange.received(it.peer(), it.payload(), step);
             case EventInput.Tick it -> {
-                journal.damagedAt(it.damagedAtMillis());
+                repair.notice(it.damagedAtMillis(), step);
                 expire(step);
                 table.saveDeliveries(step.writes());
                 exchange.tick(step);

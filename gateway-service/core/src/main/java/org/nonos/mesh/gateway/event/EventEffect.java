@@ -24,6 +24,9 @@ public sealed interface EventEffect {
     /** Asks for a {@link EventInput.Seal} behind the inputs that wait, so that their events share a batch. */
     record SealSoon() implements EventEffect {}
 
+    /** Gives the core this input once all earlier writes are committed. */
+    record RepairSoon(EventInput.Repair input) implements EventEffect {}
+
     /** Lets readers have the events up to this id. */
     record Visible(long id) implements EventEffect {}
 

@@ -47,6 +47,7 @@ final class EventExchange {
 
     private final HybridIdentity own;
     private final BatchTable table;
+    private final JournalRepair repair;
     private final MissedFeeds missed;
     private final Rows rows;
     private final EventCore.Surroundings mesh;
@@ -56,9 +57,16 @@ final class EventExchange {
     private final Set<NodeId> vouched = Collections.newSetFromMap(new NewestMap<>(EventLimits.MAX_FEEDS));
     private final Map<Topic, Long> waitingSinceMillis = new NewestMap<>(EventLimits.MAX_FEEDS);
 
-    EventExchange(HybridIdentity own, BatchTable table, MissedFeeds missed, Rows rows, EventCore.Surroundings mesh) {
+    EventExchange(
+            HybridIdentity own,
+            BatchTable table,
+            JournalRepair repair,
+            MissedFeeds missed,
+            Rows rows,
+            EventCore.Surroundings mesh) {
         this.own = own;
         this.table = table;
+        this.repair = repair;
         this.missed = missed;
         this.rows = rows;
         this.mesh = mesh;
@@ -305,10 +313,15 @@ final class EventExchange {
         return Optional.empty();
     }
 
+    void summariseToAll(Step step) {
+        peers.values().forEach(peer -> summarise(peer, step));
+    }
+
+    /** A summary of zeros equals no peer's own, so the peer answers with all that it has. */
     private void summarise(PeerOffers peer, Step step) {
         peer.summaryDueMillis = step.steadyMillis() + SUMMARY_MILLIS;
         peer.overflowed = false;
-        step.send(peer.id, new Summary(digest(table.spans())));
+        step.send(peer.id, new Summary(repair.lacksBatches() ? Bytes32.ZERO : digest(table.spans())));
     }
 
     /** Nodes evict at different times, so the hash leaves out where each feed begins. */

@@ -22,6 +22,9 @@ public sealed interface EventInput {
     /** Signs the events that were sent since the last such input. */
     record Seal() implements EventInput {}
 
+    /** Has the journal repaired after that damage. All events up to the id are committed. */
+    record Repair(long damagedAtMillis, long committedId) implements EventInput {}
+
     /** Asks for the newest operator events whose journal ids are lower than the given one. */
     record ListNewest(long beforeId, int limit, Ask<BatchTable.Listing> ask) implements EventInput, Question {}
 

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.event;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.nonos.mesh.protocol.clock.StoreClock;
 import org.nonos.mesh.protocol.core.Clocks;
@@ -46,6 +48,7 @@ public final class Journal {
 
     private static final int TRIM_ROWS = 256;
     private static final int MAX_TRIM_PAGES = 64;
+    private static final int SCAN_ROWS = 64;
 
     private final Rows rows;
     private final EventLimits limits;
@@ -80,6 +83,12 @@ public final class Journal {
             damagedAtMillis = in.i64();
             statePosition = in.bytes(in.remaining());
         });
+        if (totals.isEmpty()) {
+            // Damage may have taken only the totals, and the ids of the other rows can be ahead of the clock.
+            for (String table : List.of(ACTIVITY, BatchRows.CONTENT)) {
+                forEachRow(rows, table, row -> lastId = Math.max(lastId, idOf(row.key())));
+            }
+        }
         lastId = Math.max(lastId, 1_000 * now.wallMillis());
         (totals.isPresent() ? lostAtStart : List.of(OTHER_JOURNAL)).forEach(subject -> lost(subject, lastId));
         firstIdOfRun = lastId + 1;
@@ -154,10 +163,38 @@ public final class Journal {
         unsavedLosses.add(subject);
     }
 
-    synchronized void damagedAt(long foundAtMillis) {
+    /** Records a loss of all subjects, once for each damage. Any thread may call this, and 0 stands for no damage. */
+    public synchronized void damagedAt(long foundAtMillis) {
         if (foundAtMillis > 0 && foundAtMillis != damagedAtMillis) {
             damagedAtMillis = foundAtMillis;
+            // A lost log may have taken all traces of the last run, whose ids readers still hold.
+            lastId += IDS_PER_RUN;
             missed(List.of(EVERYTHING));
+        }
+    }
+
+    /** Counts the activity that a damaged store still has, and has all that is known from memory written again. */
+    void repair() {
+        long[] bytes = {0};
+        forEachRow(rows, ACTIVITY, row -> {
+            // The deletion of trimmed rows may not be committed yet.
+            if (Arrays.compareUnsigned(row.key(), trimmedKey) > 0) {
+                bytes[0] += valueOf(row).length;
+            }
+        });
+        clock.saveFailed();
+        synchronized (this) {
+            storedBytes = bytes[0];
+            unsavedLosses.addAll(losses.keySet());
+        }
+    }
+
+    /** Reads a table page by page. */
+    static void forEachRow(Rows rows, String table, Consumer<Write> visitor) {
+        for (List<Write> page = rows.after(table, new byte[0], SCAN_ROWS);
+                !page.isEmpty();
+                page = rows.after(table, page.getLast().key(), SCAN_ROWS)) {
+            page.forEach(visitor);
         }
     }
 

@@ -111,6 +111,7 @@ final class EventMesh {
                                 .forEach(node -> node.step(
                                         new EventInput.Gossiped(it.event().encode()))));
                     case EventEffect.SealSoon _ -> pending.add(() -> step(new EventInput.Seal()));
+                    case EventEffect.RepairSoon it -> pending.add(() -> step(it.input()));
                     case EventEffect.Visible it -> visibleId = it.id();
                     case EventEffect.ExpiredUndelivered it -> expiredUndelivered += it.events();
                     case EventEffect.ClockDoubted it -> clockDoubt = it.doubt();

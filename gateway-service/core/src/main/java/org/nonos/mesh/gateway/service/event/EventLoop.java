@@ -1,6 +1,8 @@
 package org.nonos.mesh.gateway.service.event;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -32,6 +34,7 @@ import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Rows;
+import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -110,6 +113,7 @@ public final class EventLoop implements LinkListener, EffectHandler<EventEffect>
     }
 
     EventLoop start() {
+        journal.damagedAt(damagedAtMillis());
         loop.start();
         timer.scheduleWithFixedDelay(new PeriodicTask(this::tick), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
         return this;
@@ -118,17 +122,36 @@ public final class EventLoop implements LinkListener, EffectHandler<EventEffect>
     /** The ticks leave room in the queue, because they would otherwise fill it while the disk is full. */
     private void tick() {
         if (loop.waiting() < MAX_WAITING_INPUTS / 2) {
-            loop.offer(new EventInput.Tick(
-                    parts.store().lastDamage().map(Store.Damage::foundAtMillis).orElse(0L)));
+            loop.offer(new EventInput.Tick(damagedAtMillis()));
         }
+    }
+
+    private long damagedAtMillis() {
+        return parts.store().lastDamage().map(Store.Damage::foundAtMillis).orElse(0L);
     }
 
     Journal journal() {
         return journal;
     }
 
+    /** Returns the rows for readers. A read that meets damage records the loss at once, so that its gap comes before the later events. */
     Rows rows() {
-        return parts.store();
+        return new Rows() {
+            @Override
+            public Optional<byte[]> get(String table, byte[] key) {
+                return noticingDamage(parts.store().get(table, key));
+            }
+
+            @Override
+            public List<Write> after(String table, byte[] afterKey, int limit) {
+                return noticingDamage(parts.store().after(table, afterKey, limit));
+            }
+        };
+    }
+
+    private <T> T noticingDamage(T read) {
+        journal.damagedAt(damagedAtMillis());
+        return read;
     }
 
     /** Emits the newest id that readers may have, at once and whenever it rises. */
@@ -199,6 +222,7 @@ public final class EventLoop implements LinkListener, EffectHandler<EventEffect>
             case EventEffect.Gossip it ->
                 parts.gossip().publish(GossipKind.OPERATOR_EVENT, it.event().encode(), _ -> {});
             case EventEffect.SealSoon _ -> tellSurely(new EventInput.Seal());
+            case EventEffect.RepairSoon it -> tellSurely(it.input());
             case EventEffect.Visible it -> visibleId = it.id();
             case EventEffect.ExpiredUndelivered it -> findings.expiredUndelivered(it.events());
             case EventEffect.ClockDoubted it -> findings.clockDoubted(it.doubt());

@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,6 +23,8 @@ import org.nonos.mesh.gateway.event.BatchTable;
 import org.nonos.mesh.gateway.event.EventCore;
 import org.nonos.mesh.gateway.event.EventInput;
 import org.nonos.mesh.gateway.event.EventLimits;
+import org.nonos.mesh.gateway.event.JournalReader;
+import org.nonos.mesh.gateway.event.SendOutcome;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.identity.TestIdentities;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -26,20 +34,23 @@ import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalTransport;
 import org.nonos.mesh.kit.store.SqliteStore;
+import org.nonos.mesh.protocol.gossip.OperatorEvent;
 
 /** The loop is not started at first, so its inputs wait as they do behind a slow disk. */
 @Timeout(60)
 class EventLoopTest {
     private final HybridIdentity identity = TestIdentities.of(1);
     private final LocalChannels channels = new LocalChannels(LocalTransport.InProcess.create());
+    private Path file;
     private EventLoop loop;
     private OperatorEventService events;
 
     @BeforeEach
     void open(@TempDir Path folder) {
+        file = folder.resolve("db");
         loop = new EventLoop(
                 new EventLoop.Parts(
-                        SqliteStore.open(folder.resolve("db")),
+                        SqliteStore.openMending(file),
                         new EventLimits(86_400_000, 1 << 20, 1 << 20),
                         identity,
                         null,
@@ -77,6 +88,32 @@ class EventLoopTest {
             Thread.onSpinWait();
         }
         assertBusy(false);
+    }
+
+    @Test
+    void aReaderThatMeetsAChangedEventGetsAGapBeforeTheLaterOnes() throws Exception {
+        loop.start();
+        for (String text : List.of("pay 100", "pay 200")) {
+            OperatorEvent event = OperatorEvent.sign(
+                    identity.classical(), System.currentTimeMillis(), "orders", new TreeMap<>(Map.of("text", text)));
+            loop.<SendOutcome>askWithoutTimeout(ask -> new EventInput.Send(event, ask))
+                    .get();
+        }
+        try (Connection other = DriverManager.getConnection("jdbc:sqlite:" + file + "?busy_timeout=60000");
+                Statement sql = other.createStatement()) {
+            sql.executeUpdate("UPDATE r_batches SET v = unhex(replace(hex(v), hex('pay 100'), hex('pay 900')))");
+        }
+        JournalReader reader = new JournalReader(
+                loop.journal(),
+                loop.rows(),
+                new JournalReader.Filter(Set.of("message"), "message", Set.of()),
+                OptionalLong.of(0));
+
+        assertThat(reader.next(Long.MAX_VALUE - 1))
+                .map(item -> item instanceof JournalReader.Message it
+                        ? it.event().attributes().get("text")
+                        : "gap")
+                .containsExactly("gap", "pay 200");
     }
 
     private void assertBusy(boolean outcomeUnknown) {
