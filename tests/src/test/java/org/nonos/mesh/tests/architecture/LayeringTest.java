@@ -15,8 +15,11 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.nonos.mesh.kit.store.SqliteStore;
+import org.nonos.mesh.kit.store.Store;
 
 /** The rules of docs/internals/architecture.md, on the compiled classes. */
 @AnalyzeClasses(
@@ -142,6 +145,19 @@ class LayeringTest {
     @ArchTest
     static final ArchRule NOTHING_SHIPPED_CAN_PUT_ANYTHING_IN_THE_PLACE_OF_CRYPTOGRAPHY =
             noClasses().should().dependOnClassesThat().belongToAnyOf(ScopedValue.Carrier.class);
+
+    /** {@code StoreFaultsTest} covers the stores that mend themselves, so a node has no others. The command copies databases. */
+    @ArchTest
+    static final ArchRule EVERY_STORE_IS_CHECKED_AND_MENDED = noClasses()
+            .that()
+            .resideOutsideOfPackages("org.nonos.mesh.kit.store", "org.nonos.mesh.ctl..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("java.sql..", "org.sqlite..")
+            .orShould()
+            .implement(Store.class)
+            .orShould()
+            .callMethod(SqliteStore.class, "open", Path.class);
 
     /** A layer reaches another only through the local API's generated classes. */
     @ArchTest
