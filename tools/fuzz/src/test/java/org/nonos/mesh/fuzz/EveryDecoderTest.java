@@ -117,6 +117,8 @@ class EveryDecoderTest {
                         "StoredNumbers",
                         "TrustTables",
                         "SlashedSlots",
+                        // This reads the two rows that it has written into a store of this node.
+                        "StoreClock",
                         // These read rows of the state layer's own store.
                         "AccessTable",
                         "CacheTable",
