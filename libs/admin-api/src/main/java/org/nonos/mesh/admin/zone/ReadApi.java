@@ -40,6 +40,11 @@ public final class ReadApi {
         return open(target, false, false, direct).query("follow", true).query("recheck", recheck, false);
     }
 
+    /** Opens a label for a follow that names its node, so that the lookup takes a shorter path if there are too few relays. */
+    public static Call<ReadJson> followListed(String target) {
+        return follow(target, null, false).query("listed", true);
+    }
+
     /** The way that the read's files take. */
     public static Call<RouteJson> route(String readId) {
         return Call.get(RouteJson.class, "reads/{id}/route", readId);

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.node.StatusJson;
 import org.nonos.mesh.admin.zone.ReadApi;
@@ -272,10 +273,7 @@ public final class ReadSession implements AutoCloseable {
     }
 
     private Answer<ReadJson> lookUp(String text) {
-        Answer<ReadJson> answer = client().exchange(
-                        following
-                                ? ReadApi.follow(text, direct, recheck).query("listed", listed, false)
-                                : ReadApi.open(text, stale, whole, direct));
+        Answer<ReadJson> answer = client().exchange(callFor(text));
         String mirror = answer.value().directMirror();
         if (mirror != null) {
             noteRoute("reading directly: the mirror " + PeerText.plain(mirror) + " sees who reads this");
@@ -283,6 +281,13 @@ public final class ReadSession implements AutoCloseable {
             noteRoute("note: there is no mirror to read directly, so the zone itself is read over circuits");
         }
         return answer;
+    }
+
+    private Call<ReadJson> callFor(String text) {
+        if (!following) {
+            return ReadApi.open(text, stale, whole, direct);
+        }
+        return listed && direct == null ? ReadApi.followListed(text) : ReadApi.follow(text, direct, recheck);
     }
 
     /** Tells the user if her own node cannot hide its reads. A temporary node and a direct read have said who sees them. */
