@@ -101,8 +101,8 @@ final class RoutingReport {
                 bypassed || weakest.filter(Path::reduced).isPresent(),
                 bypassed
                         ? "reduced anonymity: no circuit leads back to this node"
-                        // A circuit's label has the number of nodes at the time of its build.
-                        : weakest.filter(_ -> nodesKnown > PathChooser.FEW_NODES)
+                        // A full circuit's label has the number of nodes at the time of its build.
+                        : weakest.filter(path -> path.isShort() || nodesKnown > PathChooser.FEW_NODES)
                                 .map(Path::label)
                                 .orElseGet(() -> prospect(nodesKnown)),
                 fullPaths.hasAny(nowMillis),
