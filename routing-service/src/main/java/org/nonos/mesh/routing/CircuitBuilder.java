@@ -171,7 +171,10 @@ final class CircuitBuilder {
         }
         return switch (asked.handshake().finish(reply, keyBytes)) {
             case Decoded.Ok<CircuitHandshake.Finished>(CircuitHandshake.Finished finished) -> {
-                pace.hopAnswered(clocks.steadyMillis() - circuit.askedAtMillis, clocks.steadyMillis());
+                // The late answers of one relay that was frozen must not put off the detours around the next one.
+                if (!circuit.isStalled || circuit.wasDelayed) {
+                    pace.hopAnswered(clocks.steadyMillis() - circuit.askedAtMillis, clocks.steadyMillis());
+                }
                 if (clocks.steadyMillis() - circuit.askedAtMillis < pace.quickMillis()) {
                     slow.wasQuick(circuit.nextHop());
                 } else {

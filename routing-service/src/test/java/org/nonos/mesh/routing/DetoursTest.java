@@ -201,6 +201,24 @@ class DetoursTest {
     }
 
     @Test
+    void theLateAnswersOfOneRelayDoNotPutOffTheDetourAroundAnother() {
+        mesh.chargeHandshakes(2, 2_500);
+        for (int request = 0; request < 4; request++) {
+            ask(request, Secrecy.HIDDEN);
+            mesh.pass(3_000);
+        }
+        mesh.chargeHandshakes(2, 0);
+        mesh.pass(12_000);
+        mesh.kill(3);
+        mesh.forgetSeen();
+
+        ask(4, Secrecy.NAMED);
+        mesh.pass(1_300);
+
+        assertThat(paths()).containsExactly(List.of(id(2), id(1)));
+    }
+
+    @Test
     void aDetourGivesWayOnceTheRelayAnswersAgain() {
         mesh.kill(2);
         ask(1, Secrecy.NAMED);
