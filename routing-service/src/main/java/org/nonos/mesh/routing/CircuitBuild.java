@@ -32,7 +32,7 @@ final class CircuitBuild {
     /** Whether that silence has been put down to its next relay. */
     boolean isOvertaken;
 
-    /** Whether one of its hops has answered late. */
+    /** This is true once a hop of this build has answered late or has timed out. */
     boolean wasDelayed;
 
     int hopsDone;

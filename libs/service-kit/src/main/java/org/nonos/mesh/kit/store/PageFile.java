@@ -88,7 +88,7 @@ final class PageFile implements Closeable {
         return number >= 1 && number <= pages;
     }
 
-    /** What lies beyond the end of a cut file reads as zeros. */
+    /** Returns the page with this number. If the file was truncated, the missing bytes are returned as zeros. */
     ByteBuffer page(int number) throws IOException {
         Long position = logged.get(number);
         return position != null && log != null

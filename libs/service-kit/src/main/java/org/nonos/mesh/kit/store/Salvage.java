@@ -199,7 +199,10 @@ final class Salvage {
         return isName;
     }
 
-    /** Without the whole free list, such a row may be an old one. It then only serves a table that has lost something. */
+    /**
+     * Copies a row that no table's tree leads to. If the list of free pages is incomplete, the row may have been deleted earlier, so it is
+     * then copied only into a table that is damaged.
+     */
     private boolean adopt(List<byte[]> columns, boolean knowsFreePages) throws SQLException {
         Optional<String> table = tableOf(columns).filter(it -> knowsFreePages || !wholeTables.contains(it));
         if (table.isPresent() && to.get(table.get(), columns.get(0)).isEmpty()) {

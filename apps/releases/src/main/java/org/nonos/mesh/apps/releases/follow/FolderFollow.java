@@ -178,7 +178,10 @@ final class FolderFollow extends LabelFollow {
                 parts.labels().readId());
     }
 
-    /** The writer's own lookup is anonymous and brief, so it finds no private release where paths are short or the line is slow. */
+    /**
+     * Looks up a release's manifest before the writer does. The writer's lookup is anonymous and brief, so it finds no private release where
+     * paths are short or the line is slow.
+     */
     private void findManifest(Bytes32 capsule) {
         if (!subject.shared() && (spec.terms().listed() || parts.labels().isLineSlow())) {
             try {

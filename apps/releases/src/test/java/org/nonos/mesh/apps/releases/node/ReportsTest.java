@@ -447,7 +447,7 @@ class ReportsTest extends WithMesh {
         assertThat(store.put(sealed("late"))).isEqualTo(new ZoneReply.Done());
     }
 
-    /** With a wrong clock the node has no links, so only its own store takes the report. */
+    /** Has the node report while its clock is ahead. A wrong clock breaks all links, so only the node itself stores that report. */
     private void reportWithClockAhead(VirtualNode node, long aheadMillis) {
         node.clockAheadMillis = aheadMillis;
         reportsOf(node)

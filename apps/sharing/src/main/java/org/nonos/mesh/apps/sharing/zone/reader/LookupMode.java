@@ -7,6 +7,6 @@ public enum LookupMode {
     FOLLOW,
     /** Like {@link #FOLLOW}, and one node's word that nothing has changed is enough. */
     RECHECK,
-    /** Like {@link #FOLLOW}, over the circuits of a follow that names its node, which may be short. */
+    /** The lookup works like {@link #FOLLOW}, but uses the circuits of a listed follow, which may take a short path. */
     LISTED
 }

@@ -18,13 +18,16 @@ import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
 import org.nonos.mesh.protocol.identity.NodeId;
 
-/** One request to several nodes at once, always over circuits. What is unanswered when the caller stops waiting goes on by itself, unless a slow line has held it back. */
+/**
+ * Sends one request to several nodes, always over circuits. When the caller stops waiting, the requests that were sent go on by themselves,
+ * and those that a slow line has held back are dropped.
+ */
 final class ParallelRequest {
 
     /** While the line is slow, a wait lasts up to this many times as long. */
     private static final int SLOW_LINE_FACTOR = 4;
 
-    /** With more requests at once, no answer comes in time on a slow line, and the caller's retry queues behind them all. */
+    /** A slow line carries this many requests at a time. More would make every answer late, and a retry would queue behind them. */
     private static final int MAX_OPEN_ON_SLOW_LINE = 2;
 
     record Outcome(NodeId node, Optional<ZoneReply> reply) {}
