@@ -42,7 +42,7 @@ final class NodeFollower extends Follower {
         table.put(spec(Options.DEFAULT), true);
         machine.restart();
         machine.network.settle();
-        openTable(new FollowTable.Settings(declared, false, false, true));
+        openTable(new FollowTable.Settings(declared, false, false, true, false));
     }
 
     /** Stops the node, lets a command start one without the usual settings, and starts the node again. */

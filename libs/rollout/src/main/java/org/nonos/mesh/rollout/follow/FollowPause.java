@@ -51,6 +51,7 @@ public final class FollowPause {
     private long changedAtMillis;
     private boolean metered;
     private volatile boolean signalled;
+    private volatile boolean signalledPromptly;
     private boolean succeeded;
 
     /** Whether a node has said that there is a later version. */
@@ -76,9 +77,14 @@ public final class FollowPause {
         this.sleeper = sleeper;
     }
 
-    /** From now on, signals announce the changes, so a lookup only makes up for a missed one. */
-    public void relyOnSignals() {
+    /**
+     * From now on, signals announce the changes, so a lookup only makes up for a missed one.
+     *
+     * @param promptly whether signals also replace the wait at a mirror after a change, which costs each relay about 2 kB a second
+     */
+    public void relyOnSignals(boolean promptly) {
         signalled = true;
+        signalledPromptly = promptly;
     }
 
     /** Treats the zone as changing for a minute, because there is a sign of a new version. Any thread may call it. */
@@ -134,7 +140,7 @@ public final class FollowPause {
     }
 
     private boolean isActive() {
-        return live || isNewsExpected() || (!metered && quietMillis() < ACTIVE_MILLIS);
+        return live || isNewsExpected() || (!metered && !signalledPromptly && quietMillis() < ACTIVE_MILLIS);
     }
 
     private void waitAtMirror() throws InterruptedException {

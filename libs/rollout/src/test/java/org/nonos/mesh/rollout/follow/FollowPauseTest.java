@@ -57,7 +57,7 @@ class FollowPauseTest {
     @Test
     void aLabelIsRecheckedSeldomAsSoonAsItIsQuietButAtLeastHourly() throws InterruptedException {
         FollowPause pause = pause(false, new FollowPause.News(false, true, false));
-        pause.relyOnSignals();
+        pause.relyOnSignals(false);
         pause.await(at("1.1"));
 
         for (int round = 0; round < 1_000; round++) {
@@ -66,6 +66,18 @@ class FollowPauseTest {
             assertThat(Duration.ofMillis(nowMillis - beganAtMillis))
                     .isBetween(Duration.ofMinutes(20), Duration.ofHours(1));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 48", "true, 0"})
+    void promptSignalsReplaceTheWaitAfterEachChange(boolean promptly, int expectedWaits) throws InterruptedException {
+        FollowPause pause = pause(false, new FollowPause.News(false, true, false));
+        pause.relyOnSignals(promptly);
+
+        pause.await(at("1.1"));
+        pause.await(at("1.2"));
+
+        assertThat(waits).isEqualTo(expectedWaits);
     }
 
     @Test

@@ -22,8 +22,10 @@ record FollowParts(
         RowTable<Boolean> restored,
         SignalInbox inbox,
         AtomicReference<Runnable> onSettled,
-        boolean metered) {
+        boolean metered,
+        boolean closedMesh) {
     FollowParts reading(LabelSource other) {
-        return new FollowParts(context, other, host, rows, candidates, ledgers, restored, inbox, onSettled, metered);
+        return new FollowParts(
+                context, other, host, rows, candidates, ledgers, restored, inbox, onSettled, metered, closedMesh);
     }
 }

@@ -46,10 +46,11 @@ public final class FollowTable {
      *     declared follows and the revoked proofs, so it neither changes nor runs any follow
      * @param restored whether this is the first start after a restore. The stored follows may then lack a requirement that was added after the backup
      */
-    public record Settings(List<FollowSpec> declared, boolean metered, boolean forOneCommand, boolean restored) {
+    public record Settings(
+            List<FollowSpec> declared, boolean metered, boolean forOneCommand, boolean restored, boolean closedMesh) {
 
         public Settings(List<FollowSpec> declared, boolean metered, boolean forOneCommand) {
-            this(declared, metered, forOneCommand, false);
+            this(declared, metered, forOneCommand, false, false);
         }
     }
 
@@ -75,7 +76,8 @@ public final class FollowTable {
                         "follows-restored", new RowFormat<Boolean>((_, out) -> out.u8(1), ByteReader::flag)),
                 new SignalInbox(context.wallClock()),
                 new AtomicReference<>(() -> {}),
-                settings.metered());
+                settings.metered(),
+                settings.closedMesh());
         this.claims = new FollowClaims(host);
         this.earlierRequirements =
                 new EarlierRequirements(tables.openConcealed("follow-requirements", EarlierRequirements.FORMAT));

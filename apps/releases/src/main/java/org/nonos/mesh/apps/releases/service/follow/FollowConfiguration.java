@@ -28,6 +28,7 @@ import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard;
+import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
 import org.nonos.mesh.kit.health.OperatorError;
@@ -68,6 +69,7 @@ public class FollowConfiguration {
             ZoneDisk disk,
             FollowProperties properties,
             MeshProperties mesh,
+            RealmService realm,
             Environment environment) {
         File restored = mesh.folder(Layer.GATEWAY).resolve(BackupRules.RESTORED).toFile();
         try {
@@ -80,7 +82,8 @@ public class FollowConfiguration {
                             properties.specs(),
                             MeteredDefaults.isMetered(environment),
                             environment.containsProperty(FOR_ONE_COMMAND),
-                            restored.exists()));
+                            restored.exists(),
+                            realm.isClosed()));
             if (restored.delete() && !table.statuses().isEmpty()) {
                 capsules.log(
                         "this node was restored from a backup, so its follows keep their versions until you run mesh capsule confirm");
