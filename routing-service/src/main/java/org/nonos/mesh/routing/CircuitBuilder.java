@@ -40,6 +40,7 @@ final class CircuitBuilder {
     private final int keyBytes;
     private final BuildPace pace;
     private final SlowDestinations slow;
+    private final SparedRelays spared;
     private final Map<Long, CircuitBuild> byHandle = new TreeMap<>();
     private final BuildHistory history = new BuildHistory();
     private long nextHandle;
@@ -55,6 +56,7 @@ final class CircuitBuilder {
             int keyBytes,
             BuildPace pace,
             SlowDestinations slow,
+            SparedRelays spared,
             long firstHandle) {
         this.nodes = nodes;
         this.pins = pins;
@@ -65,6 +67,7 @@ final class CircuitBuilder {
         this.keyBytes = keyBytes;
         this.pace = pace;
         this.slow = slow;
+        this.spared = spared;
         this.nextHandle = firstHandle;
     }
 
@@ -177,6 +180,7 @@ final class CircuitBuilder {
                 }
                 if (clocks.steadyMillis() - circuit.askedAtMillis < pace.quickMillis()) {
                     slow.wasQuick(circuit.nextHop());
+                    spared.answeredQuickly(circuit.nextHop());
                 } else {
                     noteDelay(circuit, clocks);
                 }
@@ -198,7 +202,7 @@ final class CircuitBuilder {
 
     private void noteDelay(CircuitBuild circuit, Clocks clocks) {
         if (!circuit.wasDelayed && !circuit.isUntested && !pace.wasDelayedSince(circuit.askedAtMillis)) {
-            slow.delayedBuild(circuit.nextHop(), clocks.steadyMillis());
+            spared.delayedBuild(circuit.nextHop(), clocks.steadyMillis());
         }
         circuit.wasDelayed = true;
     }

@@ -46,6 +46,7 @@ final class CircuitPool {
     private final SpareDemand spares;
     private final RelayEvidence evidence;
     private final BuildPace pace;
+    private final SparedRelays spared;
     private final Map<Long, OriginCircuit> byHandle = new TreeMap<>();
 
     CircuitPool(
@@ -55,8 +56,10 @@ final class CircuitPool {
             ShortPathRule rule,
             SpareDemand spares,
             RelayEvidence evidence,
-            BuildPace pace) {
+            BuildPace pace,
+            SparedRelays spared) {
         this.pace = pace;
+        this.spared = spared;
         this.limits = limits;
         this.pins = pins;
         this.paths = paths;
@@ -144,11 +147,13 @@ final class CircuitPool {
             return Optional.empty();
         }
         Predicate<Path> serves = paths.serving(request, clocks.wallMillis());
+        Set<NodeId> slow = secrecy == Secrecy.HIDDEN ? Set.of() : spared.slowPeers(clocks.steadyMillis());
         return circuits()
                 .filter(OriginCircuit::isIdle)
                 .filter(circuit -> !isOld(circuit, clocks))
                 .filter(circuit -> circuit.traffic == null || circuit.traffic == request.traffic())
                 .filter(circuit -> serves.test(circuit.path))
+                .filter(circuit -> !paths.canDoWithout(slow, circuit.path, clocks.wallMillis()))
                 .filter(circuit -> !circuit.path.isShort()
                         || !rule.forbidsShortPath(request, purpose, secrecy, clocks.wallMillis()))
                 .min(Comparator.comparing((OriginCircuit circuit) -> circuit.path, Path.BY_ANONYMITY)

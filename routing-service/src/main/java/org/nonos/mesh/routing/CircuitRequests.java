@@ -1,5 +1,6 @@
 package org.nonos.mesh.routing;
 
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,7 @@ final class CircuitRequests {
     private final CircuitStems stems;
     private final BuildPace pace;
     private final SlowDestinations slow;
+    private final SparedRelays spared;
     private final Set<CircuitRequest> waiting = new LinkedHashSet<>();
     private boolean lineUp;
     private long tickDueAtMillis = Long.MAX_VALUE;
@@ -66,8 +68,10 @@ final class CircuitRequests {
             SpareDemand spares,
             CircuitStems stems,
             BuildPace pace,
-            SlowDestinations slow) {
+            SlowDestinations slow,
+            SparedRelays spared) {
         this.slow = slow;
+        this.spared = spared;
         this.pace = pace;
         this.stems = stems;
         this.limits = limits;
@@ -108,10 +112,6 @@ final class CircuitRequests {
                 clocks.steadyMillis() + limits.acquireMillis(),
                 clocks.steadyMillis() + Math.min(PATIENCE_MILLIS, limits.hopMillis()));
         request.prolonged = slow.isProbedAsSlow(path.destination(), clocks);
-        // In an open mesh, a guard could steer paths by making the relays behind it look slow.
-        slow.relayToSpare(clocks.steadyMillis())
-                .filter(relay -> rule.isClosed() && Detours.serve(request) && !relay.equals(path.destination()))
-                .ifPresent(request.failedAt::add);
         waiting.add(request);
         if (purpose == CircuitPurpose.DIRECT) {
             paths.toDial(path.destination())
@@ -150,6 +150,9 @@ final class CircuitRequests {
         }
         if (isFull()) {
             pool.makeRoom(out);
+        }
+        if (request.attempts == 0 && Detours.serve(request)) {
+            request.failedAt.addAll(spared.onWayTo(request.path.destination(), clocks.steadyMillis()));
         }
         CircuitFare fare = market.fareFor(request.fare, clocks.wallMillis());
         if (repeat(request, fare, clocks, out)
@@ -301,7 +304,7 @@ final class CircuitRequests {
             CircuitRequest request, Path drawn, CircuitFare fare, Clocks clocks, Effects<RoutingEffect> out) {
         if (CircuitStems.serve(request, drawn)) {
             Predicate<Path> fits = paths.replacingRelaysOf(drawn, request.path.avoid(), clocks);
-            Optional<CircuitBuild> stem = stems.take(fits);
+            Optional<CircuitBuild> stem = stems.take(fits.and(it -> Collections.disjoint(it.hops(), request.failedAt)));
             int hops = drawn.relays().size();
             stems.restock(hops, fits, builder.stems(hops), clocks.steadyMillis());
             if (stem.isPresent()) {
@@ -606,7 +609,7 @@ final class CircuitRequests {
                                 CircuitPurpose.GENERAL,
                                 paths.isSmallMesh(),
                                 fare.order().fare(),
-                                Set.of(),
+                                spared.onWayTo(destination, clocks.steadyMillis()),
                                 Set.of(),
                                 present(),
                                 clocks)

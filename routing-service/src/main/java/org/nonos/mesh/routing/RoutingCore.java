@@ -103,6 +103,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final FareMarket market;
     private final BuildPace pace;
     private final CircuitPool pool;
+    private final SparedRelays spared;
     private final CircuitRequests circuits;
     private final LegSets sets;
     private final RoutingReport report;
@@ -163,14 +164,15 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         AnchorChoice anchors = new AnchorChoice(realm, cycles);
         Suspects suspects = new Suspects();
         SlowDestinations slow = new SlowDestinations(topology);
+        this.spared = new SparedRelays(nodes, shortPaths);
         SpareDemand spares = new SpareDemand();
         RelayEvidence evidence = new RelayEvidence(nodes, weights, guards, blocking, suspects);
         PathSelection paths = new PathSelection(nodes, topology, chooser, blocking, suspects, vanguards);
         this.market = new FareMarket(chooser);
-        this.pool = new CircuitPool(limits, pins, paths, shortPaths, spares, evidence, pace);
+        this.pool = new CircuitPool(limits, pins, paths, shortPaths, spares, evidence, pace, spared);
         HeldBackWork heldBack = new HeldBackWork(shortPaths, limits.circuitLifeMillis());
         CircuitBuilder builder = new CircuitBuilder(
-                nodes, pins, evidence, vanguards, handshake, anchors, keyBytes, pace, slow, firstHandle);
+                nodes, pins, evidence, vanguards, handshake, anchors, keyBytes, pace, slow, spared, firstHandle);
         this.circuits = new CircuitRequests(
                 limits,
                 new CircuitRefusals(self, nodes, shortPaths),
@@ -184,7 +186,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 spares,
                 new CircuitStems(limits.idleMillis(), random),
                 pace,
-                slow);
+                slow,
+                spared);
         this.sets = new LegSets(circuits, pool, new TransferPaths(chooser), limits.maxWaiting());
         this.report = new RoutingReport(
                 nodes, pins, topology, guards, blocking, pool, builder, circuits, fullPaths, shortPaths, heldBack);
@@ -257,6 +260,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     RoutingInput.AskSlowRelays _,
                     RoutingInput.CircuitUse _,
                     RoutingInput.LineSlow _,
+                    RoutingInput.LinkSlow _,
                     RoutingInput.CreateIn _,
                     RoutingInput.DialFailed _,
                     RoutingInput.RollLineIn _,
@@ -394,6 +398,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 pace.lineWasSlow(clocks.steadyMillis());
                 pool.dropIdleLegs(clocks.steadyMillis(), out);
             }
+            case RoutingInput.LinkSlow(NodeId peer) -> spared.trickles(peer, clocks.steadyMillis());
             case RoutingInput.FareWithheld withheld -> pool.withheld(withheld, clocks, out);
             case RoutingInput.CircuitDraining draining -> pool.hopStops(draining, clocks, out);
             case RoutingInput.Stance(FeeStance stance) -> {

@@ -185,6 +185,9 @@ public sealed interface RoutingInput {
     /** Says that bytes are trickling through this node's line, and that answers may wait behind them. */
     record LineSlow() implements RoutingInput {}
 
+    /** Says that the link to this peer trickles, for which either end's line may be the reason. */
+    record LinkSlow(NodeId peer) implements RoutingInput {}
+
     /** That hop, counted from 0, will stop within seconds. */
     record CircuitDraining(long handle, int hop) implements RoutingInput {}
 

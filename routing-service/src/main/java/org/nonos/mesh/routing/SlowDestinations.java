@@ -1,7 +1,6 @@
 package org.nonos.mesh.routing;
 
 import java.util.Map;
-import java.util.Optional;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -9,8 +8,7 @@ import org.nonos.mesh.routing.topology.TopologyTable;
 
 /**
  * Knows the destinations that answer behind the queue of a slow uplink. Their handshakes get the longest timeout, and a transfer gets one
- * leg to each, because every repeated or further handshake would lengthen that queue by half a second. The node that was last found slow is also
- * one that a closed mesh spares as a relay.
+ * leg to each, because every repeated or further handshake would lengthen that queue by half a second.
  */
 final class SlowDestinations {
 
@@ -18,14 +16,8 @@ final class SlowDestinations {
     private static final long MEMORY_MILLIS = 60_000;
     private static final long SLOW_BYTES_PER_SECOND = 32_000;
 
-    /** A slow node is spared as a relay for the lifetime of a circuit. */
-    private static final long SPARED_MILLIS = 600_000;
-
-    private record Delay(NodeId hop, long atMillis) {}
-
     private final TopologyTable topology;
     private final Map<NodeId, Long> silentAtMillis = new BoundedMap<>(MAX_DESTINATIONS);
-    private Optional<Delay> latest = Optional.empty();
 
     SlowDestinations(TopologyTable topology) {
         this.topology = topology;
@@ -39,17 +31,6 @@ final class SlowDestinations {
     /** Notes that the destination has answered quickly. */
     void wasQuick(NodeId destination) {
         silentAtMillis.remove(destination);
-        latest = latest.filter(it -> !it.hop().equals(destination));
-    }
-
-    /** Notes the first hop of a build that has answered late or not at all. The hops behind it are late too, which says nothing about them. */
-    void delayedBuild(NodeId hop, long steadyMillis) {
-        latest = Optional.of(new Delay(hop, steadyMillis));
-    }
-
-    /** Returns one node at most, because all nodes look slow if this node's own line is. */
-    Optional<NodeId> relayToSpare(long steadyMillis) {
-        return latest.filter(it -> steadyMillis - it.atMillis() < SPARED_MILLIS).map(Delay::hop);
     }
 
     boolean contains(NodeId destination, Clocks clocks) {

@@ -200,6 +200,39 @@ class DetoursTest {
         assertThat(paths(five).getLast().contains(guard)).isEqualTo(usedAgain);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, NAMED, 1, false", "false, NAMED, 1, true", "true, HIDDEN, 1, true", "true, NAMED, 3, true"})
+    void aClosedMeshSparesAPeerWhoseLinkTricklesUnlessMostLinksDo(
+            boolean closed, Secrecy secrecy, int slowLinks, boolean usedAgain) {
+        MiniMesh five = new MiniMesh(5, 3);
+        five.give(0, new RoutingInput.MeshClosed(closed));
+        ask(five, 0, secrecy);
+        List<NodeId> first = paths(five).getFirst();
+
+        first.stream().limit(slowLinks).forEach(peer -> five.give(0, new RoutingInput.LinkSlow(peer)));
+        ask(five, 1, secrecy);
+
+        assertThat(paths(five)).hasSize(2).allSatisfy(path -> assertThat(path).hasSize(3));
+        assertThat(paths(five).getLast().contains(first.getFirst())).isEqualTo(usedAgain);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, false", "4, true"})
+    void anIdleCircuitThroughASlowPeerServesOnlyWhereNoOtherFullPathExists(int size, boolean usedAgain) {
+        MiniMesh closed = new MiniMesh(size, 3);
+        closed.give(0, new RoutingInput.MeshClosed(true));
+        closed.give(0, new RoutingInput.Acquire(asker(1), id(1), Set.of()));
+        LentCircuit first = closed.lent(0).getFirst();
+        closed.give(0, new RoutingInput.Release(first.handle(), CircuitOutcome.WORKED));
+
+        closed.give(0, new RoutingInput.LinkSlow(first.path().hops().get(1)));
+        closed.give(0, new RoutingInput.Acquire(asker(2), id(1), Set.of()));
+
+        LentCircuit second = closed.lent(0).getLast();
+        assertThat(second.handle() == first.handle()).isEqualTo(usedAgain);
+        assertThat(second.path().hops().contains(first.path().hops().get(1))).isEqualTo(usedAgain);
+    }
+
     @Test
     void theLateAnswersOfOneRelayDoNotPutOffTheDetourAroundAnother() {
         mesh.chargeHandshakes(2, 2_500);

@@ -280,6 +280,17 @@ public final class PathSelection {
                 .anyMatch(node -> node.verdict() == TrustLevel.DISTRUSTED);
     }
 
+    /** Returns whether this path has one of these relays, although a path of its length exists without them. */
+    public boolean canDoWithout(Set<NodeId> relays, Path standing, long nowMillis) {
+        Set<NodeId> used = new HashSet<>(standing.relays());
+        used.retainAll(relays);
+        return !used.isEmpty()
+                && chooser.choose(standing.destination(), PathConstraints.avoiding(used), nowMillis)
+                        .filter(fresh ->
+                                fresh.hops().size() >= Math.min(standing.hops().size(), Path.FULL_HOPS))
+                        .isPresent();
+    }
+
     /** Whether a new circuit would hide more than this one that stands. */
     public boolean isOutdone(Path standing, long nowMillis) {
         return standing.reduced()

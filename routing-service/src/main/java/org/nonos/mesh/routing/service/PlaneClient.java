@@ -197,6 +197,9 @@ final class PlaneClient implements AutoCloseable {
             case DRAINING ->
                 core.accept(new RoutingInput.CircuitDraining(
                         message.getDraining().getHandle(), message.getDraining().getHop()));
+            case LINK_SLOW ->
+                core.accept(new RoutingInput.LinkSlow(
+                        NodeId.of(message.getLinkSlow().toByteArray())));
             case LINK_WANTED ->
                 core.accept(new RoutingInput.LinkWanted(
                         NodeId.of(message.getLinkWanted().toByteArray())));

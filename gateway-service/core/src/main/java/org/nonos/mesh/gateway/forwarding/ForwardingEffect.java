@@ -43,6 +43,9 @@ public sealed interface ForwardingEffect {
     /** Tells routing and the streams, at most once a second, that answers may be waiting on a {@link SlowLineDetector}. */
     record LineSlow() implements ForwardingEffect {}
 
+    /** Tells routing that the link to this peer trickles, for which either end's line may be the reason. */
+    record LinkSlow(NodeId peer) implements ForwardingEffect {}
+
     /** To trust. */
     record Counted(FareCount count) implements ForwardingEffect {}
 

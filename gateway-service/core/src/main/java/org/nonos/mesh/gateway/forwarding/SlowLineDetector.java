@@ -64,6 +64,7 @@ public final class SlowLineDetector {
 
     /** A slow client of this relay says nothing about the relay's own line, so only the first hops of its circuits count. */
     void trickles(NodeId peer) {
+        circuits.emit(new ForwardingEffect.LinkSlow(peer));
         if (circuits.origins.values().stream()
                 .anyMatch(origin -> origin.streamPort().link.peer.equals(peer))) {
             noticed();

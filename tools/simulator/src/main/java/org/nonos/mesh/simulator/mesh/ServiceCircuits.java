@@ -184,7 +184,8 @@ final class ServiceCircuits {
                 release();
             } else if (streams.isEmpty()) {
                 int usesThen = uses;
-                node.after(1_000L * LIMITS.sharedCircuitIdleMillis(), () -> {
+                boolean recurs = !key.route().hostedService().isEmpty();
+                node.after(1_000L * LIMITS.idleMillis(key.purpose(), recurs), () -> {
                     if (uses == usesThen) {
                         release();
                     }

@@ -148,6 +148,7 @@ final class SimulatedPlane {
                 routing.accept(new RoutingInput.FareWithheld(handle, hop));
             case ForwardingEffect.CircuitDraining(long handle, int hop) ->
                 routing.accept(new RoutingInput.CircuitDraining(handle, hop));
+            case ForwardingEffect.LinkSlow(NodeId peer) -> routing.accept(new RoutingInput.LinkSlow(peer));
             case ForwardingEffect.LineSlow _ -> {
                 slowUntilMillis = process.clocks().steadyMillis() + SlowLineDetector.HOLD_MILLIS;
                 routing.accept(new RoutingInput.LineSlow());

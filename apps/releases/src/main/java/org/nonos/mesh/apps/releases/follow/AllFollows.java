@@ -92,9 +92,7 @@ public record AllFollows(FollowTable table, FolderTable folders) {
                 .filter(it -> reads(it, zone))
                 .toList();
         return follows.stream().noneMatch(it -> it.spec.terms().listed())
-                && follows.stream()
-                        .anyMatch(it -> !closed
-                                || (it instanceof NodeFollow && it.spec.terms().serves()));
+                && follows.stream().anyMatch(it -> !closed || it.servesSite());
     }
 
     /** Returns the addresses of the followed zones, without asking another node. */

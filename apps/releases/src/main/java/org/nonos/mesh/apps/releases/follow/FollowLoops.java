@@ -70,7 +70,7 @@ final class FollowLoops<F extends LabelFollow> {
                 context.random());
         // No signal announces the changes of a shared folder.
         if (!(follow instanceof FolderFollow folder && folder.subject.shared())) {
-            pause.relyOnSignals(follow.spec().terms().listed() || parts.closedMesh());
+            pause.relyOnSignals(parts.reactsAtOnce(follow));
         }
     }
 

@@ -24,6 +24,11 @@ record FollowParts(
         AtomicReference<Runnable> onSettled,
         boolean metered,
         boolean closedMesh) {
+    /** Returns whether a follow reads its label as soon as a signal comes. The members of a closed mesh know each other, so only a hidden site waits there. */
+    boolean reactsAtOnce(LabelFollow follow) {
+        return follow.spec().terms().listed() || (closedMesh && !follow.servesSite());
+    }
+
     FollowParts reading(LabelSource other) {
         return new FollowParts(
                 context, other, host, rows, candidates, ledgers, restored, inbox, onSettled, metered, closedMesh);

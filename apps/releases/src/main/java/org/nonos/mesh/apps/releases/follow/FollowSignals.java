@@ -109,7 +109,7 @@ final class FollowSignals {
     }
 
     private long reactionMillis() {
-        return follow.spec().terms().listed() ? 0 : context.jitter(SignalInbox.MAX_HIDDEN_REACTION_MILLIS);
+        return parts.reactsAtOnce(follow) ? 0 : context.jitter(SignalInbox.MAX_HIDDEN_REACTION_MILLIS);
     }
 
     private long followSignal() {

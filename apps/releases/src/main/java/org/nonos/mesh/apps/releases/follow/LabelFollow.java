@@ -206,4 +206,9 @@ abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, Fol
     RolloutFailure failureOf(ZoneFailure failure) {
         return ofLookup(failure);
     }
+
+    /** Returns whether this node serves the release to visitors. */
+    final boolean servesSite() {
+        return this instanceof NodeFollow && spec.terms().serves();
+    }
 }

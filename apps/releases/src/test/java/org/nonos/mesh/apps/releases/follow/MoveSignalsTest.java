@@ -36,8 +36,15 @@ class MoveSignalsTest extends WithSignals {
     }
 
     @ParameterizedTest
-    @CsvSource({"seed stable.shop, 0, 1", "start stable.shop listed, 0, 1", "start stable.shop, 3, 4"})
-    void aQuietDayCostsNothingAndAMoveThenArrivesWithinSeconds(String entry, int silentSeconds, int furtherSeconds) {
+    @CsvSource({
+        "seed stable.shop, false, 0, 1",
+        "start stable.shop listed, false, 0, 1",
+        "start stable.shop, false, 3, 4",
+        "start stable.shop, true, 3, 4"
+    })
+    void aQuietDayCostsNothingAndAMoveThenArrivesWithinSeconds(
+            String entry, boolean closed, int silentSeconds, int furtherSeconds) {
+        closedMesh = closed;
         follow(entry);
         int before = requests();
         owner.roles.owner().renew(owner.owned("shop"), Optional.empty());

@@ -40,6 +40,8 @@ abstract class WithSignals implements HolderClient {
     /** This many offers are confirmed and then kept from gossip. */
     int swallowed;
 
+    boolean closedMesh;
+
     VirtualMesh mesh;
     VirtualNode owner;
     VirtualNode node;
@@ -78,7 +80,7 @@ abstract class WithSignals implements HolderClient {
                 new ZoneLabels(reportsOf(node)),
                 host,
                 node.storage.keys(),
-                new FollowTable.Settings(FollowSyntax.list(List.of(entry), it -> it), false, false));
+                new FollowTable.Settings(FollowSyntax.list(List.of(entry), it -> it), false, false, false, closedMesh));
         table.check(NAME);
         run(1);
     }

@@ -91,6 +91,7 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
             case ForwardingEffect.Counted(FareCount count) -> outside.toTrust(count);
             case ForwardingEffect.FareWithheld withheld -> outside.toRouting(withheld);
             case ForwardingEffect.CircuitDraining draining -> outside.toRouting(draining);
+            case ForwardingEffect.LinkSlow slow -> outside.toRouting(slow);
             case ForwardingEffect.LineSlow slow -> {
                 slowUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SlowLineDetector.HOLD_MILLIS);
                 outside.toRouting(slow);

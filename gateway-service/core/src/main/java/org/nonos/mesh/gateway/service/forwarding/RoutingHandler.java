@@ -149,6 +149,8 @@ public final class RoutingHandler {
                 down.setDraining(CircuitDraining.newBuilder().setHandle(handle).setHop(hop))
                         .build();
             case ForwardingEffect.LineSlow() -> down.setLineSlow(true).build();
+            case ForwardingEffect.LinkSlow(NodeId peer) ->
+                down.setLinkSlow(ByteString.copyFrom(peer.toArray())).build();
             case ForwardingEffect.LinkWanted(NodeId peer) ->
                 down.setLinkWanted(ByteString.copyFrom(peer.toArray())).build();
             case ForwardingEffect.RecordWanted(NodeId peer) ->

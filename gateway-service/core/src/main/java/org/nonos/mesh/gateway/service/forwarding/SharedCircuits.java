@@ -356,10 +356,10 @@ public final class SharedCircuits {
     /** Lets go of circuits that nobody uses; about every few seconds. */
     public synchronized void sweep() {
         long now = System.nanoTime();
-        long idleNanos = TimeUnit.MILLISECONDS.toNanos(limits.sharedCircuitIdleMillis());
         for (Share share : List.copyOf(all)) {
+            long idleNanos = TimeUnit.MILLISECONDS.toNanos(limits.idleMillis(
+                    share.key.purpose(), !share.key.hostedService().isEmpty()));
             if (share.streams == 0 && (share.old() || now - share.idleSinceNanos >= idleNanos)) {
-
                 release(share);
             }
         }
