@@ -90,6 +90,7 @@ public final class ShortPathRule {
                         + " use a service that is exposed with --public, or set " + setting + "=true."
                 : cause + "anonymous work takes no shorter one in an open mesh. Set " + setting
                         + "=true on this node to go on with less anonymity."
-                        + " The commands mesh capsule fetch and mesh follow also go on with --listed, under this node's name.";
+                        + " The commands mesh capsule fetch and mesh follow also go on with --listed, under this node's name,"
+                        + " but such a follow cannot have --once.";
     }
 }

@@ -40,8 +40,12 @@ public sealed interface ForwardingEffect {
     /** Tells routing that the hop, counted from 0, is about to stop. */
     record CircuitDraining(long handle, int hop) implements ForwardingEffect {}
 
-    /** Tells routing and the streams, at most once a second, that answers may be waiting on a {@link SlowLineDetector}. */
-    record LineSlow() implements ForwardingEffect {}
+    /**
+     * Says, at most once a second, that answers may be waiting on a {@linkplain SlowLineDetector slow line}, so that streams wait longer.
+     *
+     * @param own whether that may be this node's line, so that routing and zones must also ask for less at a time
+     */
+    record LineSlow(boolean own) implements ForwardingEffect {}
 
     /** Tells routing that the link to this peer trickles, for which either end's line may be the reason. */
     record LinkSlow(NodeId peer) implements ForwardingEffect {}

@@ -241,6 +241,7 @@ final class OriginSide {
         if (origin.awaitsAnswer) {
             origin.awaitsAnswer = false;
             origin.roundTripMillis = circuits.nowMillis - origin.askedAtMillis;
+            circuits.line.hopAnswered(origin.roundTripMillis);
             circuits.emit(answer);
         } else {
             circuits.protocol(origin);

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.forwarding;
 
+import java.util.ArrayDeque;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /**
@@ -23,7 +24,18 @@ public final class SlowLineDetector {
     /** A line that brings this many cells in a second is not slow, whatever single paths do. */
     private static final int FAST_CELLS = 32;
 
+    /** So many handshakes within a second, each a cell in both directions, need more than 128 kbit/s. */
+    private static final int FAST_HANDSHAKES = 6;
+
+    /** For this long after such handshakes, a slow link or path is put down to the other end. */
+    private static final long FAST_MILLIS = 30_000;
+
     private final Circuits circuits;
+
+    /** Holds the times at which the latest answered handshakes were sent. */
+    private final ArrayDeque<Long> askedAtMillis = new ArrayDeque<>();
+
+    private long fastUntilMillis = Long.MIN_VALUE;
     private long untilMillis = Long.MIN_VALUE;
     private long reportAtMillis = Long.MIN_VALUE;
     private long confirmUntilMillis = Long.MIN_VALUE;
@@ -62,6 +74,17 @@ public final class SlowLineDetector {
         origin.dataAtMillis = nowMillis;
     }
 
+    /** Takes the answer to a handshake. Without this evidence, one slow peer would make all its neighbours behave as if they were slow. */
+    void hopAnswered(long roundTripMillis) {
+        long nowMillis = circuits.nowMillis;
+        askedAtMillis.add(nowMillis - roundTripMillis);
+        askedAtMillis.removeIf(atMillis -> nowMillis - atMillis > 1_000);
+        if (askedAtMillis.size() >= FAST_HANDSHAKES) {
+            askedAtMillis.clear();
+            fastUntilMillis = nowMillis + FAST_MILLIS;
+        }
+    }
+
     /** A slow client of this relay says nothing about the relay's own line, so only the first hops of its circuits count. */
     void trickles(NodeId peer) {
         circuits.emit(new ForwardingEffect.LinkSlow(peer));
@@ -76,7 +99,7 @@ public final class SlowLineDetector {
         untilMillis = nowMillis + HOLD_MILLIS;
         if (nowMillis >= reportAtMillis) {
             reportAtMillis = nowMillis + REPORT_MILLIS;
-            circuits.emit(new ForwardingEffect.LineSlow());
+            circuits.emit(new ForwardingEffect.LineSlow(nowMillis >= fastUntilMillis));
         }
     }
 }

@@ -149,9 +149,11 @@ final class SimulatedPlane {
             case ForwardingEffect.CircuitDraining(long handle, int hop) ->
                 routing.accept(new RoutingInput.CircuitDraining(handle, hop));
             case ForwardingEffect.LinkSlow(NodeId peer) -> routing.accept(new RoutingInput.LinkSlow(peer));
-            case ForwardingEffect.LineSlow _ -> {
+            case ForwardingEffect.LineSlow(boolean own) -> {
                 slowUntilMillis = process.clocks().steadyMillis() + SlowLineDetector.HOLD_MILLIS;
-                routing.accept(new RoutingInput.LineSlow());
+                if (own) {
+                    routing.accept(new RoutingInput.LineSlow());
+                }
                 List.copyOf(streams.values()).forEach(SimulatedStream::lineSlow);
             }
             case ForwardingEffect.Counted(FareCount count) -> trust.accept(count);

@@ -328,7 +328,7 @@ public final class ReportSender {
                     .toList();
             List<NodeId> known = stores.stream().filter(all::contains).toList();
             ReportRound round = new ReportRound(context, node -> put(node, report));
-            Map<NodeId, Optional<ZoneReply>> replies = network.isLineSlow()
+            Map<NodeId, Optional<ZoneReply>> replies = network.isOwnLineSlow()
                     ? round.runInTurn(
                             Stream.concat(known.stream(), all.stream())
                                     .sorted(Comparator.comparing(context.self()::equals))

@@ -306,6 +306,10 @@ public final class ForwardingLoop implements LinkListener, AutoCloseable {
         submit(new ForwardingInput.LinkTrickles(link.peer()));
     }
 
+    boolean isOwnLineSlow() {
+        return handler.isOwnLineSlow();
+    }
+
     boolean isLineSlow() {
         return handler.isLineSlow();
     }

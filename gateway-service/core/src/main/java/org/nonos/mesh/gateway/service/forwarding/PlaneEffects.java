@@ -24,6 +24,7 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
     private final Consumer<ForwardingInput> plane;
     private final Map<Long, StreamSide> streams = new ConcurrentHashMap<>();
     private volatile long slowUntilNanos = System.nanoTime();
+    private volatile long ownSlowUntilNanos = slowUntilNanos;
 
     /** @param plane takes inputs for later; it must not step the plane at once */
     PlaneEffects(PlaneLinks links, Outside outside, Consumer<String> refusals, Consumer<ForwardingInput> plane) {
@@ -46,6 +47,11 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
     /** From any thread. */
     boolean isLineSlow() {
         return System.nanoTime() - slowUntilNanos < 0;
+    }
+
+    /** From any thread. */
+    boolean isOwnLineSlow() {
+        return System.nanoTime() - ownSlowUntilNanos < 0;
     }
 
     @Override
@@ -94,7 +100,10 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
             case ForwardingEffect.LinkSlow slow -> outside.toRouting(slow);
             case ForwardingEffect.LineSlow slow -> {
                 slowUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SlowLineDetector.HOLD_MILLIS);
-                outside.toRouting(slow);
+                if (slow.own()) {
+                    ownSlowUntilNanos = slowUntilNanos;
+                    outside.toRouting(slow);
+                }
                 streams.values().forEach(StreamSide::lineSlow);
             }
             case ForwardingEffect.AnchorClosed closed -> outside.toRouting(closed);

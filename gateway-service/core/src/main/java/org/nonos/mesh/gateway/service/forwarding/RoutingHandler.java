@@ -148,7 +148,7 @@ public final class RoutingHandler {
             case ForwardingEffect.CircuitDraining(long handle, int hop) ->
                 down.setDraining(CircuitDraining.newBuilder().setHandle(handle).setHop(hop))
                         .build();
-            case ForwardingEffect.LineSlow() -> down.setLineSlow(true).build();
+            case ForwardingEffect.LineSlow _ -> down.setLineSlow(true).build();
             case ForwardingEffect.LinkSlow(NodeId peer) ->
                 down.setLinkSlow(ByteString.copyFrom(peer.toArray())).build();
             case ForwardingEffect.LinkWanted(NodeId peer) ->

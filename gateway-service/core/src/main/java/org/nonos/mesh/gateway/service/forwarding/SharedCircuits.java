@@ -196,6 +196,11 @@ public final class SharedCircuits {
         return loop.isLineSlow();
     }
 
+    /** Returns whether that slow line may be this node's own, and not just a peer's. */
+    public boolean isOwnLineSlow() {
+        return loop.isOwnLineSlow();
+    }
+
     public SharedCircuitLimits limits() {
         return limits;
     }

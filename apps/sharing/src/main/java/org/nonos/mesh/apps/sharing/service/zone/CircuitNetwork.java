@@ -201,6 +201,11 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
     }
 
     @Override
+    public boolean isOwnLineSlow() {
+        return circuits.isOwnLineSlow();
+    }
+
+    @Override
     public boolean isOffline() {
         return dialer.isOffline();
     }

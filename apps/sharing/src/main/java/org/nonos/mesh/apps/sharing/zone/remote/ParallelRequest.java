@@ -68,7 +68,7 @@ final class ParallelRequest {
     }
 
     private void sendUnsent() {
-        boolean slow = network.isLineSlow();
+        boolean slow = network.isOwnLineSlow();
         // This node's own answer confirms nothing, and crosses its line twice.
         if (slow && unsent.remove(context.self())) {
             unsent.add(context.self());
@@ -103,12 +103,12 @@ final class ParallelRequest {
         long dueMillis = Math.min(endMillis, startMillis + timeoutMillis);
         long latestMillis = startMillis + SLOW_LINE_FACTOR * (dueMillis - startMillis);
         Optional<Outcome> next = take(dueMillis);
-        while (next.isEmpty() && network.isLineSlow() && context.steadyMillis() < latestMillis) {
+        while (next.isEmpty() && network.isOwnLineSlow() && context.steadyMillis() < latestMillis) {
             next = take(Math.min(context.steadyMillis() + Intervals.SECOND, latestMillis));
         }
         if (next.isPresent()
                 && next.get().reply().isEmpty()
-                && network.isLineSlow()
+                && network.isOwnLineSlow()
                 && repeated.add(next.get().node())) {
             // Circuits that share a slow line can all miss their deadline together.
             unsent.add(next.get().node());

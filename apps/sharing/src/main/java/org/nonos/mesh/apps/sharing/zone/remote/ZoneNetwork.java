@@ -49,6 +49,11 @@ public interface ZoneNetwork {
         return false;
     }
 
+    /** Returns whether that slow line may be this node's own, and not just a peer's. Only then must requests take turns. */
+    default boolean isOwnLineSlow() {
+        return isLineSlow();
+    }
+
     /** Whether all links run over an overlay. */
     default boolean isHidden() {
         return false;
