@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class StoredEventsTest {
                 TestGateway later = new TestGateway(temp.resolve("later"), Map.of())) {
             address = issuer.id.onionAddress().text();
             events(issuer)
-                    .send(events(issuer).sign("maintenance", new TreeMap<>()))
+                    .send(events(issuer).sign("maintenance", new TreeMap<>()), Optional.empty())
                     .block();
             later.dial(issuer);
             TestGateway.await(

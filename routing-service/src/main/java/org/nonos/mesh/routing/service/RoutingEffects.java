@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing.service;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
@@ -16,6 +17,10 @@ import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.routing.LentCircuit;
 import org.nonos.mesh.routing.RoutingEffect;
 import org.nonos.mesh.routing.RoutingInput;
+import org.nonos.mesh.routing.topology.DoorTable;
+import org.nonos.mesh.routing.topology.FirstSeen;
+import org.nonos.mesh.routing.topology.ProvenAddresses;
+import org.nonos.mesh.routing.topology.Roll;
 
 /** Carries out the core's effects. */
 final class RoutingEffects implements EffectHandler<RoutingEffect> {
@@ -52,6 +57,11 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
         this.findings = findings;
         this.clock = clock;
         this.loop = loop;
+    }
+
+    @Override
+    public Set<String> tablesOfPeers() {
+        return Set.of(Roll.TABLE, DoorTable.TABLE, ProvenAddresses.TABLE, FirstSeen.TABLE);
     }
 
     @Override

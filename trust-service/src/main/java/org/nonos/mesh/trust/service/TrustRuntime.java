@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
@@ -47,6 +48,7 @@ import org.nonos.mesh.trust.TrustLayerInput;
 import org.nonos.mesh.trust.TrustScore;
 import org.nonos.mesh.trust.TrustSettings;
 import org.nonos.mesh.trust.TrustState;
+import org.nonos.mesh.trust.TrustTables;
 import org.nonos.mesh.trust.fee.Bill;
 import org.nonos.mesh.trust.fee.FeeInput;
 import org.nonos.mesh.trust.fee.FeeStatement;
@@ -168,6 +170,11 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustLayerEffec
                 caller.onError(TrustRpc.status(failure).asRuntimeException());
             }
         });
+    }
+
+    @Override
+    public Set<String> tablesOfPeers() {
+        return Set.of(TrustTables.OBSERVED, TrustTables.TALLY, TrustTables.REPORTED);
     }
 
     @Override

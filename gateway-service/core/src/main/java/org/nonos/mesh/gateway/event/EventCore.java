@@ -18,14 +18,19 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
      * Supplies the facts about the node that can change while the node runs.
      *
      * @param savingTraffic says whether the node is near its monthly traffic limit, and so leaves the offered events for later
+     * @param shortOfDisk says whether the disk has no room for what peers cause, so that their events are left for later too
      */
-    public record Surroundings(BooleanSupplier closedMesh, BooleanSupplier savingTraffic) {
+    public record Surroundings(BooleanSupplier closedMesh, BooleanSupplier savingTraffic, BooleanSupplier shortOfDisk) {
         boolean isClosed() {
             return closedMesh.getAsBoolean();
         }
 
-        boolean savesTraffic() {
-            return savingTraffic.getAsBoolean();
+        boolean postponesFetching() {
+            return savingTraffic.getAsBoolean() || isShortOfDisk();
+        }
+
+        boolean isShortOfDisk() {
+            return shortOfDisk.getAsBoolean();
         }
     }
 
@@ -33,7 +38,9 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
     private final BatchTable table;
     private final JournalRepair repair;
     private final EventExchange exchange;
+    private final SentKeys keys;
     private final OwnFeeds ownFeeds;
+    private final Surroundings mesh;
     private long visibleId;
     private Optional<ClockDoubt> clockDoubt = Optional.empty();
 
@@ -49,7 +56,9 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
         this.table = new BatchTable(own.classical().nodeId(), limits, journal, rows);
         this.repair = new JournalRepair(rows, journal, table);
         this.exchange = new EventExchange(own, table, repair, new MissedFeeds(journal, rows), rows, mesh);
-        this.ownFeeds = new OwnFeeds(own, random, table, exchange, limits, mesh, now.steadyMillis());
+        this.keys = new SentKeys(journal, rows);
+        this.mesh = mesh;
+        this.ownFeeds = new OwnFeeds(own, random, table, exchange, keys, limits, mesh, now.steadyMillis());
     }
 
     @Override
@@ -73,7 +82,8 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
 
     private void take(EventInput input, Step step) {
         switch (input) {
-            case EventInput.Report it when it.durable() -> journal.store(it.activity(), step.writes());
+            case EventInput.Report it
+            when it.durable() && !mesh.isShortOfDisk() -> journal.store(it.activity(), step.writes());
             case EventInput.Report it -> journal.keepInMemory(it.activity());
             case EventInput.FromState it -> {
                 it.activities().forEach(activity -> journal.store(activity, step.writes()));
@@ -107,6 +117,7 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
 
     private void expire(Step step) {
         journal.trim(step.writes());
+        keys.trim(step.writes());
         int undelivered = table.expire(step.writes());
         if (undelivered > 0) {
             step.effects().add(new EventEffect.ExpiredUndelivered(undelivered));

@@ -284,7 +284,7 @@ final class EventExchange {
     }
 
     private void ask(PeerOffers peer, Topic topic, Step step) {
-        if (peer.requests.size() >= MAX_REQUESTS || peer.requests.containsKey(topic) || mesh.savesTraffic()) {
+        if (peer.requests.size() >= MAX_REQUESTS || peer.requests.containsKey(topic)) {
             return;
         }
         long nowMillis = step.steadyMillis();
@@ -292,7 +292,8 @@ final class EventExchange {
         Long since = waitingSinceMillis.get(topic);
         if (lacking.isEmpty()
                 || (since != null && nowMillis - since < EXCLUSIVE_MILLIS)
-                || !budget(peer, topic.issuer(), step).has(nowMillis)) {
+                || !budget(peer, topic.issuer(), step).has(nowMillis)
+                || mesh.postponesFetching()) {
             return;
         }
         waitingSinceMillis.putIfAbsent(topic, nowMillis);

@@ -1,11 +1,14 @@
 package org.nonos.mesh.gateway.event;
 
 import java.util.List;
+import java.util.Optional;
+import org.nonos.mesh.protocol.core.Addition;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.EstablishedNodes;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** The shell gives these reports, requests and questions to the {@link EventCore}. */
 public sealed interface EventInput {
@@ -16,8 +19,12 @@ public sealed interface EventInput {
     /** Brings events that the state layer keeps until they are stored here. The position is stored with them, and then answered. */
     record FromState(List<Activity> activities, byte[] position, Ask<byte[]> ask) implements EventInput {}
 
-    /** Sends one of this node's operator events. A stored event is answered once it is on the disk. */
-    record Send(OperatorEvent event, Ask<SendOutcome> ask) implements EventInput {}
+    /**
+     * Sends one of this node's operator events. A stored event is answered once it is on the disk.
+     *
+     * @param key stands for the request's idempotency key, and is committed together with the event
+     */
+    record Send(OperatorEvent event, Optional<Bytes32> key, Ask<SendOutcome> ask) implements EventInput, Addition {}
 
     /** Signs the events that were sent since the last such input. */
     record Seal() implements EventInput {}

@@ -46,6 +46,9 @@ public final class Journal {
     /** Events in memory leave no trace of their ids, so each start skips more ids than the previous run can have used. */
     private static final long IDS_PER_RUN = 1L << 32;
 
+    /** A restore skips the ids of this many runs, which the node may have had after the backup. */
+    private static final int RUNS_AFTER_BACKUP = 1_024;
+
     private static final int TRIM_ROWS = 256;
     private static final int MAX_TRIM_PAGES = 64;
     private static final int SCAN_ROWS = 64;
@@ -171,6 +174,12 @@ public final class Journal {
             lastId += IDS_PER_RUN;
             missed(List.of(EVERYTHING));
         }
+    }
+
+    /** Records that everything since a backup is lost. A reader's id from that time must not look like a future one, or it would begin anew. */
+    public synchronized void restored() {
+        lastId += RUNS_AFTER_BACKUP * IDS_PER_RUN;
+        missed(List.of(EVERYTHING));
     }
 
     /** Counts the activity that a damaged store still has, and has all that is known from memory written again. */

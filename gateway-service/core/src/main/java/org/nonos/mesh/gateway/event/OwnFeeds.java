@@ -30,6 +30,7 @@ final class OwnFeeds {
     private final RandomGenerator random;
     private final BatchTable table;
     private final EventExchange exchange;
+    private final SentKeys keys;
     private final EventLimits limits;
     private final EventCore.Surroundings mesh;
     private final TokenBucket rate;
@@ -50,6 +51,7 @@ final class OwnFeeds {
             RandomGenerator random,
             BatchTable table,
             EventExchange exchange,
+            SentKeys keys,
             EventLimits limits,
             EventCore.Surroundings mesh,
             long steadyMillis) {
@@ -57,6 +59,7 @@ final class OwnFeeds {
         this.random = random;
         this.table = table;
         this.exchange = exchange;
+        this.keys = keys;
         this.limits = limits;
         this.mesh = mesh;
         this.rate = new TokenBucket(OPEN_BYTES_PER_SECOND, OPEN_BURST_BYTES, steadyMillis);
@@ -64,11 +67,19 @@ final class OwnFeeds {
     }
 
     void send(EventInput.Send send, Step step) {
+        Optional<SendOutcome.Earlier> earlier = send.key().flatMap(keys::find);
+        if (earlier.isPresent()) {
+            // The earlier event may still wait for its signature, and the answer must follow its commit.
+            seal(step);
+            step.answer(send.ask(), new SendOutcome(SendOutcome.Kind.STORED, 0, earlier));
+            return;
+        }
         Optional<SendOutcome> refusal = refusal(step);
         if (refusal.isPresent()) {
             step.answer(send.ask(), refusal.get());
             return;
         }
+        keys.admitted(send);
         if (unsigned.isEmpty()) {
             step.effects().add(new EventEffect.SealSoon());
         }
@@ -122,6 +133,7 @@ final class OwnFeeds {
                 batch.sends.stream().map(EventInput.Send::event).toList();
         unsignedBytes -= batch.bytes;
         table.add(new EventBatch(feed, number, events).sign(own), 0, step.wallMillis(), step.writes());
+        batch.sends.forEach(send -> keys.store(send, step));
         exchange.announce(span, step);
         if (gossiped.take(step.steadyMillis())) {
             step.effects().add(new EventEffect.Gossip(events.getFirst()));

@@ -36,6 +36,7 @@ import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.PinStore;
+import org.nonos.mesh.gateway.service.key.RestoreMark;
 import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.LinkSettings;
@@ -59,6 +60,7 @@ import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.kit.local.LocalTransport;
+import org.nonos.mesh.kit.store.DiskBudget;
 import org.nonos.mesh.local.gateway.GatewayGrpc;
 import org.nonos.mesh.onion.relay.RelayCryptography;
 import org.nonos.mesh.protocol.identity.PostQuantumSigner;
@@ -183,8 +185,17 @@ public class GatewayAutoConfiguration {
     }
 
     @Bean
-    EventCore.Surroundings gatewayEventSurroundings(RealmGate gatewayGate, Attachments gatewayAttachments) {
-        return new EventCore.Surroundings(gatewayGate::isClosed, gatewayAttachments::isSavingTraffic);
+    EventCore.Surroundings gatewayEventSurroundings(
+            RealmGate gatewayGate, Attachments gatewayAttachments, IdentityCustody gatewayIdentity) {
+        return new EventCore.Surroundings(
+                gatewayGate::isClosed,
+                gatewayAttachments::isSavingTraffic,
+                () -> DiskBudget.of(gatewayIdentity.folder().path()) != DiskBudget.AMPLE);
+    }
+
+    @Bean
+    RestoreMark gatewayRestoreMark(IdentityCustody gatewayIdentity) {
+        return RestoreMark.in(gatewayIdentity.folder().path());
     }
 
     @Bean

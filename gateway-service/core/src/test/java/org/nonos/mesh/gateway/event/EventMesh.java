@@ -50,6 +50,7 @@ final class EventMesh {
         int expiredUndelivered;
         Optional<ClockDoubt> clockDoubt = Optional.empty();
         boolean savesTraffic;
+        boolean shortOfDisk;
         long receivedBytes;
         SendOutcome.Kind lastSent;
         Journal journal;
@@ -74,7 +75,7 @@ final class EventMesh {
                     journal,
                     disk,
                     limits,
-                    new EventCore.Surroundings(() -> closed, () -> savesTraffic),
+                    new EventCore.Surroundings(() -> closed, () -> savesTraffic, () -> shortOfDisk),
                     clocks());
             tell(new EventInput.Tick(0));
         }
@@ -100,7 +101,7 @@ final class EventMesh {
             settle();
         }
 
-        private void step(EventInput input) {
+        void step(EventInput input) {
             core.step(input, clocks(), effect -> {
                 switch (effect) {
                     case EventEffect.Persist it -> disk.write(it.writes());
@@ -134,10 +135,11 @@ final class EventMesh {
         /** Sends the texts at once, and returns for each how long it was told to wait. */
         List<Long> send(String type, List<String> texts) {
             List<Long> answers = new ArrayList<>();
-            texts.forEach(text -> step(new EventInput.Send(event(identity, wallMillis(), type, text), outcome -> {
-                lastSent = outcome.kind();
-                return answers.add(outcome.waitMillis());
-            })));
+            texts.forEach(text ->
+                    step(new EventInput.Send(event(identity, wallMillis(), type, text), Optional.empty(), outcome -> {
+                        lastSent = outcome.kind();
+                        return answers.add(outcome.waitMillis());
+                    })));
             settle();
             return answers;
         }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
@@ -15,8 +16,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.kit.store.DiskBudget;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.kit.store.StoreTrouble;
+import org.nonos.mesh.protocol.core.Addition;
 import org.nonos.mesh.protocol.core.Answered;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Core;
@@ -59,6 +63,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
     private final List<Traced<E>> postponed = new ArrayList<>();
     private final Ticks<I> ticks = new Ticks<>();
     private volatile boolean heldUp;
+    private volatile @Nullable StoreException refusal;
     private volatile boolean running = true;
 
     /**
@@ -143,6 +148,19 @@ public final class CoreLoop<I, E> implements AutoCloseable {
             ticks.add(input, periodMillis, System.nanoTime());
             offer(input);
         }
+    }
+
+    /** Returns why the store has no room for this input, which must then not be offered. */
+    Optional<StoreException> lacksRoomFor(I input) {
+        return input instanceof Addition && store != null && store.budget() == DiskBudget.FULL
+                ? Optional.of(new StoreException(
+                        "cannot store this: " + StoreTrouble.FULL.sentence(), StoreTrouble.FULL, null))
+                : Optional.empty();
+    }
+
+    /** Takes back an input that still waits because the store refuses, and returns that refusal. The core will never see such an input. */
+    Optional<StoreException> withdraw(I input) {
+        return Optional.ofNullable(refusal).filter(_ -> queue.removeIf(waiting -> waiting.value() == input));
     }
 
     public int waiting() {
@@ -292,10 +310,11 @@ public final class CoreLoop<I, E> implements AutoCloseable {
         String code = code("STORE-UNAVAILABLE");
         try {
             if (synced) {
-                durable.commit(writes);
+                durable.commit(withinBudget(durable, writes));
             } else {
-                durable.commitUnsynced(writes);
+                durable.commitUnsynced(withinBudget(durable, writes));
             }
+            refusal = null;
             if (heldUp) {
                 LOG.info("{}: the store can be written again, so the layer continues", name);
             }
@@ -303,6 +322,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
             showDamage();
             return true;
         } catch (StoreException e) {
+            refusal = e;
             if (!heldUp) {
                 LOG.error("{}: {}; the layer holds its answers back until that works", name, e.getMessage());
             }
@@ -312,6 +332,17 @@ public final class CoreLoop<I, E> implements AutoCloseable {
                     e.trouble().remedy()));
             return false;
         }
+    }
+
+    private List<Write> withinBudget(Store durable, List<Write> writes) {
+        Set<String> ofPeers = handler.tablesOfPeers();
+        if (ofPeers.isEmpty() || durable.budget() == DiskBudget.AMPLE) {
+            return writes;
+        }
+        return writes.stream()
+                .filter(write -> !ofPeers.contains(write.table())
+                        || durable.get(write.table(), write.key()).isPresent())
+                .toList();
     }
 
     /** Answers questions for so long; with 0, those that wait. */

@@ -1,6 +1,7 @@
 package org.nonos.mesh.kit.loop;
 
 import java.util.List;
+import java.util.Set;
 import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.core.Write;
 
@@ -10,6 +11,11 @@ public interface EffectHandler<E> {
     /** What the effect wants durable; empty for effects that persist nothing. */
     default List<Write> writesOf(E effect) {
         return effect instanceof Durable durable ? durable.writes() : List.of();
+    }
+
+    /** Names the tables that peers fill, and whose rows the core also has in memory. They get no new rows while the disk is short of room. */
+    default Set<String> tablesOfPeers() {
+        return Set.of();
     }
 
     /** Does what the effect says. What it persists is already durable. */

@@ -1,6 +1,7 @@
 package org.nonos.mesh.kit.loop;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
+import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
 import org.nonos.mesh.protocol.core.Signing;
@@ -129,7 +131,8 @@ public final class LayerLoop<I, E> implements AutoCloseable {
     /**
      * Asks the core. The answer comes on the core's thread, after whatever it rests on is durable; where none comes
      * within three seconds the future ends with a {@link java.util.concurrent.TimeoutException}, and with a
-     * {@link BusyException} where the question found no room.
+     * {@link BusyException} where the question found no room. A {@link StoreException} says that the disk has kept the core from
+     * beginning, and that the core never will.
      */
     public <A> CompletableFuture<A> ask(Function<Ask<A>, I> question) {
         return ask(question, ANSWER_WAIT_MILLIS);
@@ -138,10 +141,17 @@ public final class LayerLoop<I, E> implements AutoCloseable {
     /** As {@link #ask(Function)}, with another patience. */
     public <A> CompletableFuture<A> ask(Function<Ask<A>, I> question, long patienceMillis) {
         CompletableFuture<A> answer = new CompletableFuture<>();
+        I input = question.apply(answer::complete);
+        Optional<StoreException> full = loop.lacksRoomFor(input);
+        if (full.isPresent()) {
+            return CompletableFuture.failedFuture(full.get());
+        }
         asks.incrementAndGet();
         CompletableFuture<A> asked = answer.orTimeout(patienceMillis, TimeUnit.MILLISECONDS)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        loop.withdraw(input).map(Throwable.class::cast).orElse(failure)))
                 .whenComplete((value, failure) -> asks.decrementAndGet());
-        if (asks.get() > MAX_ASKS || !loop.offer(question.apply(answer::complete), ASK_WAIT_MILLIS)) {
+        if (asks.get() > MAX_ASKS || !loop.offer(input, ASK_WAIT_MILLIS)) {
             tooMuch();
             answer.completeExceptionally(new BusyException());
         }

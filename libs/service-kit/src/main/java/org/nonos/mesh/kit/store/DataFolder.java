@@ -38,6 +38,9 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
         try {
             createPrivate(path);
             refuseOpenPermissions(path);
+            if (DiskBudget.of(path) == DiskBudget.FULL) {
+                new SpareFile(path).giveUp();
+            }
             FileChannel channel = lockFile(path.resolve("lock"));
             FileLock lock = FileLocks.tryLock(channel).orElse(null);
             if (lock == null) {

@@ -188,6 +188,17 @@ final class SqliteFile implements AutoCloseable {
         });
     }
 
+    /** Copies the log into the file if the disk allows, so that the next commit writes over the log instead of lengthening it. */
+    void reuseLog() throws SQLException {
+        try {
+            execute("PRAGMA wal_checkpoint(PASSIVE)");
+        } catch (SQLiteException e) {
+            if (e.getResultCode() != SQLiteErrorCode.SQLITE_FULL) {
+                throw e;
+            }
+        }
+    }
+
     /** Afterwards nothing of it is in a log beside it: the file can be moved once it is closed. */
     void intoOneFile() throws SQLException {
         execute("PRAGMA journal_mode=DELETE");

@@ -5,8 +5,12 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Write;
@@ -21,13 +25,21 @@ import org.nonos.mesh.protocol.core.Write;
  */
 public final class SqliteStore implements Store {
 
+    /** A node that is started for one command has ended by then, and so writes no spare file. */
+    private static final Executor SPARE_DELAY = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
+
+    /** With less free room, the log is kept short, because its pages need room a second time when they move into the file. */
+    private static final long SHORT_LOG_BYTES = DiskBudget.MAX_RESERVE_BYTES / 2;
+
     private final Path file;
+    private final SpareFile spare;
     private final @Nullable Mending mending;
     private @Nullable SqliteFile opened;
     private boolean closed;
 
     private SqliteStore(Path file, @Nullable Mending mending) {
         this.file = file;
+        this.spare = new SpareFile(Objects.requireNonNull(file.toAbsolutePath().getParent()));
         this.mending = mending;
     }
 
@@ -56,7 +68,19 @@ public final class SqliteStore implements Store {
     public static SqliteStore openMending(Path file, Set<String> copiedTables) {
         SqliteStore store = new SqliteStore(file, new Mending(file, copiedTables));
         store.attempt("open", sqlite -> true);
+        SPARE_DELAY.execute(store::keepSpare);
         return store;
+    }
+
+    private synchronized void keepSpare() {
+        if (!closed && !spare.keep()) {
+            SPARE_DELAY.execute(this::keepSpare);
+        }
+    }
+
+    @Override
+    public DiskBudget budget() {
+        return DiskBudget.of(spare.folder());
     }
 
     @Override
@@ -79,6 +103,9 @@ public final class SqliteStore implements Store {
             if (Files.notExists(file)) {
                 throw new StoreException(
                         "cannot write " + file + ": " + StoreTrouble.MISSING.sentence(), StoreTrouble.MISSING, null);
+            }
+            if (DiskRoom.hasLess(spare.folder(), SHORT_LOG_BYTES)) {
+                sqlite.reuseLog();
             }
             sqlite.syncCommits(synced);
             if (mending == null) {
@@ -149,6 +176,10 @@ public final class SqliteStore implements Store {
             return work.with(sqlite());
         } catch (SQLException e) {
             StoreException failure = failure(verb, e);
+            if (failure.trouble() == StoreTrouble.FULL && spare.giveUp()) {
+                SPARE_DELAY.execute(this::keepSpare);
+                return attempt(verb, work);
+            }
             if (failure.trouble() != StoreTrouble.DAMAGED || mending == null) {
                 throw failure;
             }

@@ -57,6 +57,11 @@ public interface Store extends Rows, AutoCloseable {
     /** Returns the bytes that the rows take on the disk, without the room that deleted rows have left for new ones. */
     long usedBytes();
 
+    /** Says what the store's disk still has room for. */
+    default DiskBudget budget() {
+        return DiskBudget.AMPLE;
+    }
+
     /**
      * The newest damage after which the file was mended. Entries of before that time may be missing, or be there although
      * they were deleted; most are as they were. Stays known over restarts. Can change with every call.

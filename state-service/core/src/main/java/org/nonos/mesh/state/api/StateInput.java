@@ -9,6 +9,7 @@ import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.core.Addition;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
 import org.nonos.mesh.protocol.core.Question;
@@ -433,10 +434,10 @@ public sealed interface StateInput {
     record ReceiptIssued(ReceiptFacts receipt) implements StateInput {}
 
     /** The same at the operator's wish, who is told what became of it. */
-    record Attest(ReceiptFacts receipt, Ask<Reply<ReceiptFacts>> ask) implements StateInput {}
+    record Attest(ReceiptFacts receipt, Ask<Reply<ReceiptFacts>> ask) implements StateInput, Addition {}
 
     /** A receipt that was made elsewhere and did not come over the mesh. */
-    record ImportReceipt(byte[] encoded, Ask<Reply<ReceiptFacts>> ask) implements StateInput {}
+    record ImportReceipt(byte[] encoded, Ask<Reply<ReceiptFacts>> ask) implements StateInput, Addition {}
 
     /** One whole message on a stream that a far node opened to this one. */
     record ServeRequest(long stream, byte[] message) implements StateInput {}

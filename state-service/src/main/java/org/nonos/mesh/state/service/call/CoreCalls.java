@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.kit.loop.LayerLoop.BusyException;
+import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.service.storage.DiskTrouble;
 
 /** Asks the core, and waits for the answer. Where there is none, a gRPC status says why in one sentence. */
 public final class CoreCalls {
@@ -99,6 +101,9 @@ public final class CoreCalls {
             return answer.get();
         } catch (ExecutionException e) {
             requireRunning();
+            if (e.getCause() instanceof StoreException refused) {
+                throw DiskTrouble.refusal(refused);
+            }
             throw e.getCause() instanceof BusyException
                     ? LayerRefusal.noFreePlace("The state layer is overloaded; try again.")
                     : Status.UNAVAILABLE

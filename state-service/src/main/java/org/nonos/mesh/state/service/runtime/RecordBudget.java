@@ -3,6 +3,7 @@ package org.nonos.mesh.state.service.runtime;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.nonos.mesh.kit.store.DiskBudget;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.state.api.RecordRoom;
 import org.nonos.mesh.state.service.storage.ContentRoom;
@@ -68,7 +69,8 @@ final class RecordBudget {
         if (diskBytes == 0 || freeBytes.isEmpty()) {
             return RecordRoom.ALL;
         }
-        if (freeBytes.getAsLong() < Math.min(reserveBytes, diskBytes / 50) / 2) {
+        if (DiskBudget.of(freeBytes.getAsLong(), diskBytes) != DiskBudget.AMPLE
+                || freeBytes.getAsLong() < Math.min(reserveBytes, diskBytes / 50) / 2) {
             return RecordRoom.OWN;
         }
         return usedBytes > diskBytes / DISK_SHARE ? RecordRoom.ESTABLISHED : RecordRoom.ALL;

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.nonos.mesh.kit.store.DiskBudget;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.Eviction;
@@ -23,12 +24,6 @@ import org.nonos.mesh.state.api.StoredContent;
  * it, and but what was promised to content that is on its way. Where the disk does not say what is free, all is allowed.
  */
 public final class ContentRoom {
-
-    /** The reserve: several times what the logs of the databases grow to between two checkpoints. */
-    static final long MOST_RESERVED_BYTES = 64L * 1024 * 1024;
-
-    /** Of a small disk the reserve is this part. */
-    private static final int SHARE_RESERVED = 16;
 
     /** New content waits so long for copies that are in use: longer than a fetched capsule is kept for its client. */
     private static final Duration IN_USE_TIMEOUT = Duration.ofSeconds(20);
@@ -67,7 +62,7 @@ public final class ContentRoom {
     ContentRoom(Supplier<OptionalLong> disk, long diskBytes) {
         this.disk = disk;
         this.diskBytes = diskBytes;
-        this.reserveBytes = Math.min(MOST_RESERVED_BYTES, diskBytes / SHARE_RESERVED);
+        this.reserveBytes = DiskBudget.reserveBytes(diskBytes);
     }
 
     static ContentRoom of(Path folder) throws IOException {

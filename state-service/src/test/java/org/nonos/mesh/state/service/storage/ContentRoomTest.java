@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.kit.store.DiskBudget;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.api.Eviction;
@@ -16,7 +17,7 @@ import org.nonos.mesh.state.api.StoredContent;
 class ContentRoomTest {
 
     private static final long MB = 1_000_000;
-    private static final long RESERVE = ContentRoom.MOST_RESERVED_BYTES;
+    private static final long RESERVE = DiskBudget.MAX_RESERVE_BYTES;
 
     private OptionalLong free = OptionalLong.of(RESERVE + 28 * MB);
     private final ContentRoom room = new ContentRoom(() -> free, 1_000_000 * MB);

@@ -217,6 +217,14 @@ public final class CallFailure extends RuntimeException {
         return outcomeUnknown;
     }
 
+    /** Refuses a request whose idempotency key belongs to another request. */
+    public static CallFailure keyReused() {
+        return new CallFailure(
+                Kind.UNPROCESSABLE,
+                ErrorCodes.KEY_REUSED,
+                "This key was used for a request with another path, query or body. Use a new key for each new request.");
+    }
+
     /** Refuses a request that clashes with one that is still running. */
     public static CallFailure stillRunning(String detail) {
         return new CallFailure(Kind.CONFLICT, ErrorCodes.STILL_RUNNING, detail, 1);

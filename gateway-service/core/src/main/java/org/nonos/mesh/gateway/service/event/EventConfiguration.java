@@ -7,6 +7,7 @@ import org.nonos.mesh.gateway.event.EventInput;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.service.event.migration.StoreEventFiles;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.key.RestoreMark;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.migration.GatewayMigrations;
@@ -38,6 +39,7 @@ public class EventConfiguration {
     EventLoop gatewayEventLoop(
             EventProperties properties,
             IdentityCustody gatewayIdentity,
+            RestoreMark gatewayRestoreMark,
             HybridIdentity gatewayHybridIdentity,
             Links gatewayLinks,
             LinkFanout gatewayLinkFanout,
@@ -59,6 +61,9 @@ public class EventConfiguration {
                         gatewayFindings,
                         EventLoop.ANSWER_MILLIS),
                 gatewayRandom);
+        if (gatewayRestoreMark.isSet()) {
+            loop.journal().restored();
+        }
         gatewayLinkFanout.add(loop);
         return loop.start();
     }

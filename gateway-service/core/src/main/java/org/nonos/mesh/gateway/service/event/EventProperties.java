@@ -1,10 +1,8 @@
 package org.nonos.mesh.gateway.service.event;
 
 import java.time.Duration;
-import java.util.Set;
 import org.nonos.mesh.gateway.event.EventLimits;
 import org.nonos.mesh.gateway.service.feature.FeatureSettings;
-import org.nonos.mesh.protocol.backup.BackupRules;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -31,11 +29,5 @@ public record EventProperties(
 
     EventLimits toLimits() {
         return new EventLimits(retention.toMillis(), maxBytes / 2, maxBytes / 2);
-    }
-
-    /** A restored journal could not tell its readers what happened after the backup. Peers bring the operator events again. */
-    @Override
-    public BackupRules backupRules() {
-        return new BackupRules(Set.of(), Set.of(STORE_FILE));
     }
 }

@@ -5,6 +5,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -57,21 +58,40 @@ public final class OperatorEventService {
         }
     }
 
-    /** Completes once the event is on the disk, and fails with a {@link CallFailure} if the peers could not take it in time. */
-    public Mono<OperatorEventJson> send(OperatorEvent event) {
-        return loop.<SendOutcome>call(ask -> new EventInput.Send(event, ask)).map(outcome -> switch (outcome.kind()) {
-            case STORED ->
-                json(new JournalReader.Message(
-                        0, event.atMillis(), identity.postQuantum().publicKey().hash(), event));
-            case TOO_FAST ->
-                throw notSent(
-                        "this node has exceeded the rate of events that an open mesh allows. Send more slowly.",
-                        outcome);
-            case UNDELIVERED ->
-                throw notSent(
-                        "this node keeps too many events that no peer has fetched. Check its connections with mesh peers.",
-                        outcome);
-        });
+    /**
+     * Completes once the event is on the disk, and fails with a {@link CallFailure} if the peers could not take it in time.
+     *
+     * @param key stands for the request's idempotency key; if an event was sent with it before, the answer is that event
+     */
+    public Mono<OperatorEventJson> send(OperatorEvent event, Optional<Bytes32> key) {
+        return loop.<SendOutcome>call(ask -> new EventInput.Send(event, key, ask))
+                .map(outcome -> switch (outcome.kind()) {
+                    case STORED ->
+                        ownJson(outcome.earlier().map(it -> repeat(event, it)).orElse(event));
+                    case TOO_FAST ->
+                        throw notSent(
+                                "this node has exceeded the rate of events that an open mesh allows. Send more slowly.",
+                                outcome);
+                    case UNDELIVERED ->
+                        throw notSent(
+                                "this node keeps too many events that no peer has fetched. Check its connections with mesh peers.",
+                                outcome);
+                });
+    }
+
+    /** The signature is deterministic, so the same fields at the earlier time give the earlier event. */
+    private OperatorEvent repeat(OperatorEvent asked, SendOutcome.Earlier earlier) {
+        OperatorEvent event =
+                OperatorEvent.sign(identity.classical(), earlier.atMillis(), asked.type(), asked.attributes());
+        if (!event.id().equals(earlier.eventId())) {
+            throw CallFailure.keyReused();
+        }
+        return event;
+    }
+
+    private OperatorEventJson ownJson(OperatorEvent event) {
+        return json(new JournalReader.Message(
+                0, event.atMillis(), identity.postQuantum().publicKey().hash(), event));
     }
 
     private static CallFailure notSent(String cause, SendOutcome outcome) {

@@ -10,6 +10,7 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.event.BatchTable;
 import org.nonos.mesh.gateway.event.EventCore;
 import org.nonos.mesh.gateway.event.EventInput;
@@ -35,6 +37,8 @@ import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalTransport;
 import org.nonos.mesh.kit.store.SqliteStore;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import reactor.util.retry.Retry;
 
 /** The loop is not started at first, so its inputs wait as they do behind a slow disk. */
 @Timeout(60)
@@ -54,7 +58,7 @@ class EventLoopTest {
                         new EventLimits(86_400_000, 1 << 20, 1 << 20),
                         identity,
                         null,
-                        new EventCore.Surroundings(() -> true, () -> false),
+                        new EventCore.Surroundings(() -> true, () -> false, () -> false),
                         new GossipClient(channels),
                         channels.clock(),
                         new Refusals(new SimpleMeterRegistry(), "gateway"),
@@ -96,7 +100,7 @@ class EventLoopTest {
         for (String text : List.of("pay 100", "pay 200")) {
             OperatorEvent event = OperatorEvent.sign(
                     identity.classical(), System.currentTimeMillis(), "orders", new TreeMap<>(Map.of("text", text)));
-            loop.<SendOutcome>askWithoutTimeout(ask -> new EventInput.Send(event, ask))
+            loop.<SendOutcome>askWithoutTimeout(ask -> new EventInput.Send(event, Optional.empty(), ask))
                     .get();
         }
         try (Connection other = DriverManager.getConnection("jdbc:sqlite:" + file + "?busy_timeout=60000");
@@ -116,8 +120,30 @@ class EventLoopTest {
                 .containsExactly("gap", "pay 200");
     }
 
+    @Test
+    void aRetryWithTheKeyGetsTheEventThatHadTimedOut() {
+        Optional<Bytes32> key = Optional.of(Bytes32.ZERO);
+        OperatorEvent first = notice("a");
+        assertThatThrownBy(() -> events.send(first, key).block()).isInstanceOf(CallFailure.class);
+        loop.start();
+
+        assertThat(events.send(notice("a"), key).retry().block().eventId())
+                .isEqualTo(first.id().hex());
+        assertThat(events.newest(Long.MAX_VALUE, 9).retry().block().items()).hasSize(1);
+        assertThatThrownBy(() -> events.send(notice("b"), key)
+                        .retryWhen(Retry.indefinitely().filter(it -> ((CallFailure) it).isBusy()))
+                        .block())
+                .isInstanceOfSatisfying(
+                        CallFailure.class, failure -> assertThat(failure.code()).isEqualTo(ErrorCodes.KEY_REUSED));
+    }
+
+    private OperatorEvent notice(String text) {
+        return events.sign("notice", new TreeMap<>(Map.of("text", text)));
+    }
+
     private void assertBusy(boolean outcomeUnknown) {
-        assertThatThrownBy(() -> events.send(events.sign("notice", new TreeMap<>(Map.of("text", "a"))))
+        assertThatThrownBy(() -> events.send(
+                                events.sign("notice", new TreeMap<>(Map.of("text", "a"))), Optional.empty())
                         .block())
                 .isInstanceOfSatisfying(CallFailure.class, failure -> {
                     assertThat(failure.isBusy()).isTrue();

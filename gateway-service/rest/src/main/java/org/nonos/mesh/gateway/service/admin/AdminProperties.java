@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import org.nonos.mesh.gateway.service.feature.FeatureSettings;
 import org.nonos.mesh.gateway.service.feature.ListeningPort;
-import org.nonos.mesh.gateway.service.web.AnswerTable;
 import org.nonos.mesh.gateway.service.web.PublishTokens;
 import org.nonos.mesh.protocol.backup.BackupRules;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -56,6 +55,6 @@ public record AdminProperties(
     public BackupRules backupRules() {
         // A restored backup must not bring back a token that was revoked since, or an answer about something that it
         // lacks.
-        return new BackupRules(Set.of(), Set.of("admin-url", PublishTokens.FILE, AnswerTable.FILE));
+        return new BackupRules(Set.of(), Set.of("admin-url", PublishTokens.FILE));
     }
 }

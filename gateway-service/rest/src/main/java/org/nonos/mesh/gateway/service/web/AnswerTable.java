@@ -99,8 +99,12 @@ public final class AnswerTable implements AutoCloseable {
         return new Key(Hashes.domain("idempotency-id", name), Hashes.domain("idempotency-cipher", name));
     }
 
-    /** A new key is durable when this returns, so a crash cannot make its request run twice. */
-    synchronized Earlier begin(Key key) {
+    /**
+     * A new key is durable when this returns, so a crash cannot make its request run twice.
+     *
+     * @param repeatable whether the request's own transaction stores the key, so that nothing needs to be written before the answer
+     */
+    synchronized Earlier begin(Key key, boolean repeatable) {
         Store disk = store();
         if (running.contains(key.id())) {
             return new Earlier.Running();
@@ -112,7 +116,9 @@ public final class AnswerTable implements AutoCloseable {
                     .<Earlier>map(Earlier.Answered::new)
                     .orElseGet(Earlier.Interrupted::new);
         }
-        put(key, new byte[0], disk::commit);
+        if (!repeatable) {
+            put(key, new byte[0], disk::commit);
+        }
         running.add(key.id());
         return new Earlier.None();
     }

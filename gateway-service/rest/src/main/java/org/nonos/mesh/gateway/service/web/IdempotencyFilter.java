@@ -34,7 +34,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Carries out a creating call at most once for each {@code Idempotency-Key}, and gives a retry the first answer. A creating call is a POST
- * that is answered with 201 or 202, so no endpoint needs code of its own.
+ * that is answered with 201 or 202, so no endpoint needs code of its own. Operator events also commit their keys themselves.
  */
 public final class IdempotencyFilter implements WebFilter, Ordered {
 
@@ -43,10 +43,25 @@ public final class IdempotencyFilter implements WebFilter, Ordered {
     private static final Logger LOG = LoggerFactory.getLogger(IdempotencyFilter.class);
     private static final Pattern KEY = Pattern.compile("\\p{Graph}{1,255}");
 
+    private static final String KEY_ATTRIBUTE = "mesh.idempotency-key";
+
+    /** A call to this path that has no stored answer is simply made again, because the journal knows its key. */
+    static final String EVENTS_PATH = ApiEndpoint.ROOT + "/operator-events";
+
     private final AnswerTable table;
 
     public IdempotencyFilter(AnswerTable table) {
         this.table = table;
+    }
+
+    /** Returns the key of a request to {@link #EVENTS_PATH}, which that endpoint must commit together with its event. */
+    public static Optional<Bytes32> keyOf(ServerHttpRequest request) {
+        return Optional.ofNullable((Bytes32) request.getAttributes().get(KEY_ATTRIBUTE));
+    }
+
+    /** Tells the client that the answer is that of an earlier request. */
+    public static void markReplayed(ServerHttpResponse response) {
+        response.getHeaders().set("Idempotent-Replayed", "true");
     }
 
     static boolean isCreating(int status) {
@@ -68,7 +83,11 @@ public final class IdempotencyFilter implements WebFilter, Ordered {
         }
         AnswerTable.Key key = table.key(caller.get(), keys.getFirst());
         HashedRequest hashed = new HashedRequest(request);
-        Mono<Void> work = Blocking.call(() -> table.begin(key)).flatMap(earlier -> switch (earlier) {
+        boolean repeatable = request.getPath().pathWithinApplication().value().equals(EVENTS_PATH);
+        if (repeatable) {
+            exchange.getAttributes().put(KEY_ATTRIBUTE, key.id());
+        }
+        Mono<Void> work = Blocking.call(() -> table.begin(key, repeatable)).flatMap(earlier -> switch (earlier) {
             case AnswerTable.Earlier.None() ->
                 new FirstAttempt(key, hashed, exchange.getResponse()).run(exchange, chain);
             case AnswerTable.Earlier.Answered(byte[] answer) -> repeat(answer, hashed, exchange.getResponse());
@@ -96,15 +115,11 @@ public final class IdempotencyFilter implements WebFilter, Ordered {
         return request.getBody().map(DataBufferUtils::release).then(Mono.defer(() -> {
             if (!target.equals(request.targetHash())
                     || !(body.equals(Bytes32.ZERO) || body.equals(request.bodyHash()))) {
-                return Mono.error(
-                        new CallFailure(
-                                CallFailure.Kind.UNPROCESSABLE,
-                                ErrorCodes.KEY_REUSED,
-                                "This key was used for a request with another path, query or body. Use a new key for each new request."));
+                return Mono.error(CallFailure.keyReused());
             }
             response.setRawStatusCode(status);
             response.getHeaders().setContentType(MediaType.APPLICATION_JSON);
-            response.getHeaders().set("Idempotent-Replayed", "true");
+            markReplayed(response);
             return response.writeWith(
                     Mono.fromSupplier(() -> response.bufferFactory().wrap(json)));
         }));

@@ -150,6 +150,21 @@ class IdempotencyTest {
     }
 
     @Test
+    void anEventThatTheNodeDiedOnIsAskedForAgainBecauseTheJournalKnowsItsKey() {
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        endpoint = () -> Mono.<String>never().doOnSubscribe(_ -> begun.complete(null));
+        request("a", IdempotencyFilter.EVENTS_PATH, Flux.just("body")).subscribe();
+        begun.join();
+        restart();
+        endpoint = this::create;
+
+        assertThat(request("a", IdempotencyFilter.EVENTS_PATH, Flux.just("body"))
+                        .block())
+                .isEqualTo("secret 1");
+        assertThat(post("a")).isEqualTo(ErrorCodes.KEY_REUSED);
+    }
+
+    @Test
     void aRefusalFreesTheKeyButATimeoutDoesNot() {
         assertThat(request("a", "/things", Flux.error(new IOException("hung up")))
                         .block())

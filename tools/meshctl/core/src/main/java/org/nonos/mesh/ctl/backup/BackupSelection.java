@@ -24,7 +24,7 @@ final class BackupSelection {
     private static final Set<String> SETTINGS = Set.of("mesh.properties", "passphrase", "realm-key");
     private static final Set<String> COMMAND_FILES = Set.of("start-options", "jobs");
     private static final Pattern TRANSIENT = Pattern.compile(
-            "node\\.log|local-token|(share-cache|followed-disks|jobs/supervisor|jobs/first-[^/]*)(/.*)?|commands\\.lock|lost\\+found|.*(/lock|\\.db(-copy)?-(wal|shm)|\\.db-(copy|commits)|\\.part|\\.new|\\.damaged-.*)");
+            "node\\.log|local-token|(share-cache|followed-disks|jobs/supervisor|jobs/first-[^/]*)(/.*)?|commands\\.lock|lost\\+found|.*(/lock|/disk-spare|\\.db(-copy)?-(wal|shm)|\\.db-(copy|commits)|\\.part|\\.new|\\.damaged-.*)");
 
     /** For folders of release 0.1.0, which wrote no rules. Nothing is added here: a feature registers its own files. */
     private static final Map<String, BackupRules> RELEASED = Map.of(

@@ -1,7 +1,6 @@
 package org.nonos.mesh.apps.releases.service.follow;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import java.io.File;
 import java.util.Set;
 import org.nonos.mesh.apps.hosting.service.runtime.CapsuleClient;
 import org.nonos.mesh.apps.hosting.service.runtime.FollowedSites;
@@ -27,6 +26,7 @@ import org.nonos.mesh.apps.sharing.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
+import org.nonos.mesh.gateway.service.key.RestoreMark;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard;
 import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.kit.boot.MeshProperties;
@@ -36,9 +36,7 @@ import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.local.gossip.GossipItem;
-import org.nonos.mesh.protocol.backup.BackupRules;
 import org.nonos.mesh.protocol.layer.GossipKind;
-import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
@@ -68,10 +66,9 @@ public class FollowConfiguration {
             NodeCapsules capsules,
             ZoneDisk disk,
             FollowProperties properties,
-            MeshProperties mesh,
+            RestoreMark restored,
             RealmService realm,
             Environment environment) {
-        File restored = mesh.folder(Layer.GATEWAY).resolve(BackupRules.RESTORED).toFile();
         try {
             FollowTable table = new FollowTable(
                     context,
@@ -82,7 +79,7 @@ public class FollowConfiguration {
                             properties.specs(),
                             MeteredDefaults.isMetered(environment),
                             environment.containsProperty(FOR_ONE_COMMAND),
-                            restored.exists(),
+                            restored.isSet(),
                             realm.isClosed()));
             if (restored.delete() && !table.statuses().isEmpty()) {
                 capsules.log(

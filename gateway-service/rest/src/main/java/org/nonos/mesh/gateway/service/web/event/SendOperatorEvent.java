@@ -6,9 +6,11 @@ import org.nonos.mesh.gateway.service.event.OperatorEventService;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Caller;
+import org.nonos.mesh.gateway.service.web.IdempotencyFilter;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
@@ -26,9 +28,14 @@ final class SendOperatorEvent {
 
     @PostMapping("/operator-events")
     @ResponseStatus(HttpStatus.CREATED)
-    Mono<OperatorEventJson> send(@RequestBody NewOperatorEventJson asked, ServerHttpRequest request) {
+    Mono<OperatorEventJson> send(
+            @RequestBody NewOperatorEventJson asked, ServerHttpRequest request, ServerHttpResponse response) {
         OperatorEvent event = events.sign(OperatorEventChecks.type(asked), OperatorEventChecks.attributes(asked));
         Caller.guardFor(request, secrets).check("The event", event.encode());
-        return events.send(event);
+        return events.send(event, IdempotencyFilter.keyOf(request)).doOnNext(sent -> {
+            if (!sent.eventId().equals(event.id().hex())) {
+                IdempotencyFilter.markReplayed(response);
+            }
+        });
     }
 }
