@@ -280,7 +280,13 @@ class OperatingIT {
             PageIT.shows(browser, "document.getElementById('details').open", "true");
             PageIT.shows(browser, "document.querySelectorAll('#details .qr').length", "1");
             browser.screenshot(Path.of("target", "page-invitation.png"));
-            assertThat(Typed.other("zbarimg", "-q", "--raw", "-Sdisable", "-Sqrcode.enable", "target/page-invitation.png")
+            assertThat(Typed.other(
+                                    "zbarimg",
+                                    "-q",
+                                    "--raw",
+                                    "-Sdisable",
+                                    "-Sqrcode.enable",
+                                    "target/page-invitation.png")
                             .done())
                     .isEqualTo(browser.evaluate("document.querySelector('#details code').textContent"));
             browser.press("Escape");
