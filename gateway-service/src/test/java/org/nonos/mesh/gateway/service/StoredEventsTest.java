@@ -2,6 +2,8 @@ package org.nonos.mesh.gateway.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,31 @@ class StoredEventsTest {
                     .matches(answer ->
                             answer.statusCode() == 503 && answer.body().contains("routing"));
             assertThat(temp.resolve("later/gateway/pins")).isEmptyFile();
+        }
+    }
+
+    @Test
+    void aRetryGetsTheFirstEventAlthoughItsAnswerWasNeverStored() throws Exception {
+        String order = "{\"type\":\"orders\",\"text\":\"pay 100\"}";
+        HttpResponse<String> first;
+        try (TestGateway gateway = new TestGateway(temp, Map.of())) {
+            first = gateway.postWithKey("operator-events", "a", order);
+        }
+        Files.delete(temp.resolve("gateway/idempotency.db"));
+
+        try (TestGateway restarted = new TestGateway(temp, Map.of())) {
+            assertThat(restarted
+                            .postWithKey("operator-events", "a", order.replace("100", "900"))
+                            .statusCode())
+                    .isEqualTo(422);
+            HttpResponse<String> retry = restarted.postWithKey("operator-events", "a", order);
+
+            assertThat(retry.statusCode()).isEqualTo(201);
+            assertThat(retry.body()).isEqualTo(first.body());
+            assertThat(retry.headers().firstValue("Idempotent-Replayed")).contains("true");
+            assertThat(first.headers().firstValue("Idempotent-Replayed")).isEmpty();
+            assertThat(events(restarted).newest(Long.MAX_VALUE, 9).block().total())
+                    .isOne();
         }
     }
 

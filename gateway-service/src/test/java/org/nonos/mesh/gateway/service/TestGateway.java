@@ -144,12 +144,19 @@ final class TestGateway implements AutoCloseable {
 
     /** Calls the admin API with the token, as a client's program does. */
     HttpResponse<String> call(String method, String path, String type, byte[] body) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(adminUrl() + "/api/v1/" + path))
+        return HTTP.send(request(method, path, type, body).build(), BodyHandlers.ofString());
+    }
+
+    HttpResponse<String> postWithKey(String path, String key, String json) throws Exception {
+        HttpRequest.Builder request = request("POST", path, "application/json", json.getBytes(StandardCharsets.UTF_8));
+        return HTTP.send(request.header("Idempotency-Key", key).build(), BodyHandlers.ofString());
+    }
+
+    private HttpRequest.Builder request(String method, String path, String type, byte[] body) throws Exception {
+        return HttpRequest.newBuilder(URI.create(adminUrl() + "/api/v1/" + path))
                 .header("Authorization", "Bearer " + Files.readString(tokenFile).strip())
                 .header("Content-Type", type)
-                .method(method, BodyPublishers.ofByteArray(body))
-                .build();
-        return HTTP.send(request, BodyHandlers.ofString());
+                .method(method, BodyPublishers.ofByteArray(body));
     }
 
     HttpResponse<String> call(String method, String path, String json) throws Exception {

@@ -160,7 +160,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
 
     /** Takes back an input that still waits because the store refuses, and returns that refusal. The core will never see such an input. */
     Optional<StoreException> withdraw(I input) {
-        return Optional.ofNullable(refusal).filter(_ -> queue.removeIf(waiting -> waiting.value() == input));
+        return Optional.ofNullable(refusal).filter(_ -> queue.removeIf(waiting -> input.equals(waiting.value())));
     }
 
     public int waiting() {

@@ -43,6 +43,7 @@ public final class IdempotencyFilter implements WebFilter, Ordered {
     private static final Logger LOG = LoggerFactory.getLogger(IdempotencyFilter.class);
     private static final Pattern KEY = Pattern.compile("\\p{Graph}{1,255}");
 
+    private static final String REPLAYED = "Idempotent-Replayed";
     private static final String KEY_ATTRIBUTE = "mesh.idempotency-key";
 
     /** A call to this path that has no stored answer is simply made again, because the journal knows its key. */
@@ -59,9 +60,9 @@ public final class IdempotencyFilter implements WebFilter, Ordered {
         return Optional.ofNullable((Bytes32) request.getAttributes().get(KEY_ATTRIBUTE));
     }
 
-    /** Tells the client that the answer is that of an earlier request. */
-    public static void markReplayed(ServerHttpResponse response) {
-        response.getHeaders().set("Idempotent-Replayed", "true");
+    /** Has the client told that the endpoint's answer is that of an earlier request. */
+    public static void markReplayed(ServerHttpRequest request) {
+        request.getAttributes().put(REPLAYED, true);
     }
 
     static boolean isCreating(int status) {
@@ -119,7 +120,7 @@ public final class IdempotencyFilter implements WebFilter, Ordered {
             }
             response.setRawStatusCode(status);
             response.getHeaders().setContentType(MediaType.APPLICATION_JSON);
-            markReplayed(response);
+            response.getHeaders().set(REPLAYED, "true");
             return response.writeWith(
                     Mono.fromSupplier(() -> response.bufferFactory().wrap(json)));
         }));
@@ -150,6 +151,9 @@ public final class IdempotencyFilter implements WebFilter, Ordered {
         public Mono<Void> writeWith(Publisher<? extends DataBuffer> body) {
             if (!isCreating(status())) {
                 return settle(table::refused).then(super.writeWith(body));
+            }
+            if (request.getAttributes().containsKey(REPLAYED)) {
+                getHeaders().set(REPLAYED, "true");
             }
             return DataBufferUtils.join(body)
                     .map(JsonBodies::drain)

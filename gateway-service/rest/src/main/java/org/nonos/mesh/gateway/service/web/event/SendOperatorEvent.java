@@ -10,7 +10,6 @@ import org.nonos.mesh.gateway.service.web.IdempotencyFilter;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpRequest;
-import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
@@ -28,13 +27,12 @@ final class SendOperatorEvent {
 
     @PostMapping("/operator-events")
     @ResponseStatus(HttpStatus.CREATED)
-    Mono<OperatorEventJson> send(
-            @RequestBody NewOperatorEventJson asked, ServerHttpRequest request, ServerHttpResponse response) {
+    Mono<OperatorEventJson> send(@RequestBody NewOperatorEventJson asked, ServerHttpRequest request) {
         OperatorEvent event = events.sign(OperatorEventChecks.type(asked), OperatorEventChecks.attributes(asked));
         Caller.guardFor(request, secrets).check("The event", event.encode());
         return events.send(event, IdempotencyFilter.keyOf(request)).doOnNext(sent -> {
             if (!sent.eventId().equals(event.id().hex())) {
-                IdempotencyFilter.markReplayed(response);
+                IdempotencyFilter.markReplayed(request);
             }
         });
     }
