@@ -1,6 +1,8 @@
 package org.nonos.mesh.state.service;
 
 import com.google.protobuf.ByteString;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
@@ -9,6 +11,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.FakeGateway;
 import org.nonos.mesh.kit.boot.MeshProperties;
@@ -124,8 +127,20 @@ public final class TwoNodes implements AutoCloseable {
                             new LocalService(Layer.DISCOVERY, new DiscoveryStandIn(this)),
                             new LocalService(Layer.TRUST, new TrustStandIn(this))));
             server.start();
+            awaitChannels();
             runtime.gateway().start();
             runtime.gossip().start();
+        }
+
+        /** A call that the runtime has made before the server started leaves its channel refusing all calls for a second. */
+        private void awaitChannels() {
+            channels.reconnect();
+            for (Layer layer : Layer.values()) {
+                ManagedChannel channel = (ManagedChannel) channels.to(layer);
+                while (channel.getState(true) != ConnectivityState.READY) {
+                    LockSupport.parkNanos(1_000_000);
+                }
+            }
         }
 
         public void stop() {
