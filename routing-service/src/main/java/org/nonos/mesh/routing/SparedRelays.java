@@ -28,7 +28,7 @@ final class SparedRelays {
     private final ShortPathRule rule;
     private final Map<NodeId, Long> trickledAtMillis = new BoundedMap<>(MAX_PEERS);
 
-    /** Only one delay is kept, because all nodes answer late if this node's own line is slow. */
+    /** Holds the relay that last answered a handshake late. Earlier ones are forgotten, because all relays answer late if this node's own line is slow. */
     private Optional<Delay> latest = Optional.empty();
 
     SparedRelays(Nodes nodes, ShortPathRule rule) {

@@ -10,7 +10,7 @@ import org.nonos.mesh.onion.circuit.CircuitPurpose;
  */
 public record SharedCircuitLimits(int maxSharedCircuits, int sharedCircuitIdleMillis) {
 
-    /** A key cycle costs as many cells as a new circuit, so an idle circuit of background work ends before its first one. */
+    /** A key cycle costs as many cells as a new circuit, so an idle circuit of background work ends before its first key cycle. */
     private static final int BACKGROUND_IDLE_MILLIS = 40_000;
 
     public SharedCircuitLimits {

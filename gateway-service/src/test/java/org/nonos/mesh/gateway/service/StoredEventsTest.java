@@ -67,6 +67,11 @@ class StoredEventsTest {
             assertThat(first.headers().firstValue("Idempotent-Replayed")).isEmpty();
             assertThat(events(restarted).newest(Long.MAX_VALUE, 9).block().total())
                     .isOne();
+
+            HttpResponse<String> another = restarted.postWithKey("operator-events", "b", order);
+
+            assertThat(another.statusCode()).isEqualTo(201);
+            assertThat(another.body()).isNotEqualTo(first.body());
         }
     }
 

@@ -176,7 +176,7 @@ public final class Journal {
         }
     }
 
-    /** Records that everything since a backup is lost. A reader's id from that time must not look like a future one, or it would begin anew. */
+    /** Records that everything since a backup is lost. A reader's id from that time must not look like a future one, or that reader would get the whole journal again. */
     public synchronized void restored() {
         lastId += RUNS_AFTER_BACKUP * IDS_PER_RUN;
         missed(List.of(EVERYTHING));

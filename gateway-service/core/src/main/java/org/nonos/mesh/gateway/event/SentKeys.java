@@ -24,7 +24,7 @@ final class SentKeys {
     /** A row maps {@code journal id i64 | key 32} to the time at which the key was stored, so that the oldest key comes first. */
     private static final String AGES = "sent_key_ages";
 
-    /** This is as many as can wait in the loop's queue for their batch to be signed. */
+    /** The loop's queue holds this many inputs, so no more events than this can wait for their batch to be signed. */
     private static final int MAX_UNCOMMITTED = 16_384;
 
     private static final int TRIM_ROWS = 256;

@@ -24,10 +24,10 @@ public final class SlowLineDetector {
     /** A line that brings this many cells in a second is not slow, whatever single paths do. */
     private static final int FAST_CELLS = 32;
 
-    /** So many handshakes within a second, each a cell in both directions, need more than 128 kbit/s. */
+    /** A handshake is one cell in each direction, so a line that completes this many within a second is faster than 128 kbit/s. */
     private static final int FAST_HANDSHAKES = 6;
 
-    /** For this long after such handshakes, a slow link or path is put down to the other end. */
+    /** After {@link #FAST_HANDSHAKES} quick handshakes, this node's own line counts as fast for this long, so any slowness is another node's. */
     private static final long FAST_MILLIS = 30_000;
 
     private final Circuits circuits;
@@ -74,7 +74,7 @@ public final class SlowLineDetector {
         origin.dataAtMillis = nowMillis;
     }
 
-    /** Takes the answer to a handshake. Without this evidence, one slow peer would make all its neighbours behave as if they were slow. */
+    /** Counts an answered handshake as evidence of a fast line. Without such evidence, one slow peer would make all its neighbours behave as if they were slow. */
     void hopAnswered(long roundTripMillis) {
         long nowMillis = circuits.nowMillis;
         askedAtMillis.add(nowMillis - roundTripMillis);

@@ -9,7 +9,7 @@ import org.nonos.mesh.platform.file.DurableFiles;
 /** Holds room in a layer's folder that no other program can take. The layer gives that room up when it must commit or start on a full disk. */
 record SpareFile(Path folder) {
 
-    static final String NAME = "disk-spare";
+    private static final String NAME = "disk-spare";
 
     /** The files of all layers together take a quarter of the reserve. */
     private static final int RESERVE_SHARE = 20;

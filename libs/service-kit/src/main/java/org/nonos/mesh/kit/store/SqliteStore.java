@@ -25,10 +25,10 @@ import org.nonos.mesh.protocol.core.Write;
  */
 public final class SqliteStore implements Store {
 
-    /** A node that is started for one command has ended by then, and so writes no spare file. */
+    /** The spare file is written after this delay, so that a node that is started for one short command writes none. */
     private static final Executor SPARE_DELAY = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
 
-    /** With less free room, the log is kept short, because its pages need room a second time when they move into the file. */
+    /** On a disk with fewer free bytes than this, each commit first copies the write-ahead log into the database, while there is room for that copy. */
     private static final long SHORT_LOG_BYTES = DiskBudget.MAX_RESERVE_BYTES / 2;
 
     private final Path file;

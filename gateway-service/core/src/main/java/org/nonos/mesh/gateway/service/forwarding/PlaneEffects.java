@@ -49,7 +49,7 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
         return System.nanoTime() - slowUntilNanos < 0;
     }
 
-    /** From any thread. */
+    /** Returns whether this node's own line may be slow at present. Any thread may call this method. */
     boolean isOwnLineSlow() {
         return System.nanoTime() - ownSlowUntilNanos < 0;
     }

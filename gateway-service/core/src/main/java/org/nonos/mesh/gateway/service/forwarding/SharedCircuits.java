@@ -196,7 +196,7 @@ public final class SharedCircuits {
         return loop.isLineSlow();
     }
 
-    /** Returns whether that slow line may be this node's own, and not just a peer's. */
+    /** Returns whether a slow line has been noticed that may be this node's own, and not just a peer's. */
     public boolean isOwnLineSlow() {
         return loop.isOwnLineSlow();
     }

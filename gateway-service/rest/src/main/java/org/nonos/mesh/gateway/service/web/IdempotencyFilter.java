@@ -60,7 +60,7 @@ public final class IdempotencyFilter implements WebFilter, Ordered {
         return Optional.ofNullable((Bytes32) request.getAttributes().get(KEY_ATTRIBUTE));
     }
 
-    /** Has the client told that the endpoint's answer is that of an earlier request. */
+    /** Makes the filter tell the client, in a header, that the endpoint has repeated the answer to an earlier request. */
     public static void markReplayed(ServerHttpRequest request) {
         request.getAttributes().put(REPLAYED, true);
     }

@@ -49,7 +49,7 @@ public interface ZoneNetwork {
         return false;
     }
 
-    /** Returns whether that slow line may be this node's own, and not just a peer's. Only then must requests take turns. */
+    /** Returns whether a slow line has been noticed that may be this node's own, and not just a peer's. Only then must requests take turns. */
     default boolean isOwnLineSlow() {
         return isLineSlow();
     }
