@@ -178,7 +178,7 @@ final class CertificateExchange {
     void tick(Clocks clocks, Effects<RoutingEffect> out) {
         if (sweepInMillis(clocks) == 0) {
             sweptAtMillis = clocks.wallMillis();
-            persist(pins.sweep(clocks.wallMillis()), out);
+            persist(pins.sweep(clocks), out);
             fetcher.sweep(clocks);
         }
         if (!news.isEmpty() && clocks.steadyMillis() >= nextOfferMillis) {

@@ -86,8 +86,8 @@ final class RollSide {
     }
 
     void tick(Clocks clocks, Effects<RoutingEffect> out) {
-        roll.upkeep(clocks.wallMillis());
-        nodes.doors().upkeep(clocks.wallMillis());
+        roll.upkeep(clocks);
+        nodes.doors().upkeep(clocks);
         reader.tick(clocks, out);
         nodes.rollIsWhole(reader.isWhole());
         publisher.tick(clocks, out);

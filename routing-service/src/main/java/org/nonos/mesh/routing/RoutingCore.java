@@ -363,7 +363,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 publisher.measured(quality, clocks.wallMillis());
             }
             case RoutingInput.RecordSeen record -> {
-                record(record, nowMillis);
+                record(record, clocks);
                 certificates.heardOf(record.node(), clocks);
             }
             case RoutingInput.Introduced introduced -> nodes.introduced(introduced.node(), introduced.introducer());
@@ -438,9 +438,9 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         boolean delayed = !isSmall() && rollSide.delaysGuards(clocks.steadyMillis());
         if (!delayed) {
             shortage.tick(!isSmall(), clocks);
-            guards.upkeep(clocks.wallMillis());
+            guards.upkeep(clocks.believedMillis());
         }
-        keepGuards(clocks.wallMillis(), out);
+        keepGuards(clocks, out);
         // Guards are drawn one a tick, and all before any door: a door is public, and should be none of them.
         boolean drawing = delayed || guards.size() != guardsBefore;
         long reachDueAtMillis = nodes.own().isGuest() ? Long.MAX_VALUE : stayReachable(!drawing, clocks, out);
@@ -476,12 +476,12 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         return Math.min(due, circuits.dueAtMillis(steadyMillis));
     }
 
-    private void keepGuards(long nowMillis, Effects<RoutingEffect> out) {
-
-        List<Write> writes = new ArrayList<>(guards.changes(nowMillis));
-        writes.addAll(vanguards.changes(nowMillis));
+    private void keepGuards(Clocks clocks, Effects<RoutingEffect> out) {
+        long nowMillis = clocks.wallMillis();
+        List<Write> writes = new ArrayList<>(guards.changes(clocks.steadyMillis()));
+        writes.addAll(vanguards.changes(clocks.believedMillis()));
         writes.addAll(fullPaths.changes(nowMillis));
-        writes.addAll(seen.changes(nowMillis));
+        writes.addAll(seen.changes(clocks.believedMillis()));
         writes.addAll(rollSide.changes());
         writes.addAll(nodes.doors().changes());
         if (!writes.isEmpty()) {
@@ -490,14 +490,14 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         guards.toDial(nowMillis).forEach(guard -> out.add(new RoutingEffect.Dial(guard.id(), guard.endpoints())));
     }
 
-    private void record(RoutingInput.RecordSeen record, long nowMillis) {
+    private void record(RoutingInput.RecordSeen record, Clocks clocks) {
         boolean guest = Capability.GUEST.in(record.capabilities());
 
         if (record.onionKey().length != OnionKeys.PUBLIC_BYTES) {
             nodes.guest(record.node(), guest);
             nodes.recordGone(record.node());
         } else {
-            nodes.record(record.node(), onionKeyToKeep(record, nowMillis), record.endpoints());
+            nodes.record(record.node(), onionKeyToKeep(record, clocks.wallMillis()), record.endpoints());
             nodes.capabilities(record.node(), record.capabilities());
             nodes.guest(record.node(), guest);
             if (guest) {
@@ -508,7 +508,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     || nodes.find(record.node())
                             .filter(node -> !node.lacksVerification())
                             .isPresent()) {
-                seen.saw(record.node(), nowMillis);
+                seen.saw(record.node(), clocks.believedMillis());
             }
         }
     }

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.handshake.OnionKeyCertificate;
 import org.nonos.mesh.onion.handshake.OnionKeyPeriod;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.PostQuantumSigner;
@@ -227,11 +228,11 @@ class CertificateExchangeTest {
                 pins.add(certificate);
             }
         }
-        pins.sweep(now + 52 * WEEK);
+        pins.sweep(Clocks.at(now + 52 * WEEK));
         assertThat(IntStream.rangeClosed(1, 6).filter(node -> pins.isPinned(id(node))))
                 .containsExactly(1, 2, 4, 5);
 
-        pins.sweep(now + 53 * WEEK);
+        pins.sweep(Clocks.at(now + 53 * WEEK));
         assertThat(pins.hasRoomFor(id(3))).isTrue();
     }
 }

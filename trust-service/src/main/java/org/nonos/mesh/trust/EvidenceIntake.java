@@ -68,7 +68,7 @@ final class EvidenceIntake {
             return false;
         }
         EvidenceSlot before = evidence.get(slot.key());
-        if (before instanceof EvidenceSlot.Held && calendar.isFromTheFuture(before, now.wallMillis())) {
+        if (before instanceof EvidenceSlot.Held && calendar.isFromTheFuture(before, now.latestMillis())) {
             // It was taken while this node's clock ran ahead; left in place it would outrank the truth until then.
             evidence.forget(before);
         }
@@ -96,7 +96,7 @@ final class EvidenceIntake {
             case CONTRADICTION -> {
                 out.refused(CONTRADICTORY);
                 Observation lie = new Observation(issuer, EvidenceClass.GOSSIP, 0, CONTRADICTION_UNITS, CONTRADICTORY);
-                witness.observe(List.of(lie), now.wallMillis(), out);
+                witness.observe(List.of(lie), now, out);
             }
             case ISSUERS_FULL -> {
                 issuersFullAtMillis = now.steadyMillis();

@@ -57,7 +57,7 @@ final class IndirectTrust {
         nextMillis = now.steadyMillis() + Math.max(PAUSE_MILLIS, pace.batchMillis());
         Set<NodeId> moved = new TreeSet<>(chances.keySet());
         chances = HittingWalk.from(
-                self, node -> node.equals(self) ? trusted(direct) : believed(node, direct, now.wallMillis()), seed);
+                self, node -> node.equals(self) ? trusted(direct) : believed(node, direct, now.believedMillis()), seed);
         chances.values().removeIf(chance -> chance < LEAST_CHANCE);
         moved.addAll(chances.keySet());
         return Collections.unmodifiableSet(moved);

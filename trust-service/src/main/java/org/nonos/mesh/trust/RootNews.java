@@ -35,7 +35,7 @@ final class RootNews {
             toldAtMillis = now.steadyMillis();
             NodeId me = self.id();
             out.add(new TrustEffect.AdvertiseRoot(
-                    evidence.root(), me == null ? VouchedScore.ZERO : vouched.of(me, _ -> true, now.wallMillis())));
+                    evidence.root(), me == null ? VouchedScore.ZERO : vouched.of(me, _ -> true, now.believedMillis())));
         }
     }
 }

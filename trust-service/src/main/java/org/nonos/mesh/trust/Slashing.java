@@ -1,6 +1,7 @@
 package org.nonos.mesh.trust;
 
 import java.util.List;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
@@ -28,18 +29,18 @@ final class Slashing {
     }
 
     /** Held once against whoever answers for the key; where nobody is known to, nothing is remembered. */
-    void slash(Bytes32 slot, byte[] key, long wallMillis, Step out) {
+    void slash(Bytes32 slot, byte[] key, Clocks now, Step out) {
         List<NodeId> owners = rings.ownersOf(key);
         if (slots.contains(slot) || owners.isEmpty()) {
             out.refused(owners.isEmpty() ? "slashed-unknown" : "slashed-already");
             return;
         }
-        out.write(TrustTables.slashed(slot, wallMillis));
-        slots.add(slot, wallMillis).ifPresent(oldest -> out.write(TrustTables.unslashed(oldest)));
+        out.write(TrustTables.slashed(slot, now.believedMillis()));
+        slots.add(slot, now.believedMillis()).ifPresent(oldest -> out.write(TrustTables.unslashed(oldest)));
         List<Observation> seen = owners.stream()
                 .map(owner -> new Observation(owner, EvidenceClass.PROOF, 0, outweighing(owner), DOUBLE_SIGNALLED))
                 .toList();
-        witness.observe(seen, wallMillis, out);
+        witness.observe(seen, now, out);
     }
 
     /** Losses that weigh twice what it has gained: this is done on purpose only, so no history makes up for it. */

@@ -143,7 +143,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                 rings.idleMillis(now),
                 Math.min(
                         guests.isSelfGuest() ? Long.MAX_VALUE : publisher.idleMillis(now),
-                        Math.min(scores.idleMillis(now.wallMillis()), tally.idleMillis(now.wallMillis()))));
+                        Math.min(scores.idleMillis(now.believedMillis()), tally.idleMillis(now.believedMillis()))));
         return Math.clamp(nextMillis, now.steadyMillis(), now.steadyMillis() + Math.max(0, idleMillis))
                 - now.steadyMillis();
     }
@@ -162,13 +162,13 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                 rings.identified(node, out::ring);
             }
             case TrustInput.Observed(List<Observation> seen, Ask<Integer> ask) -> {
-                witness.observe(guests.filter(seen), now.wallMillis(), out);
+                witness.observe(guests.filter(seen), now, out);
                 out.add(new TrustEffect.Reply<>(ask, seen.size()));
             }
             case TrustInput.ObservedPrivately(List<Observation> seen, Ask<Integer> ask) -> {
                 guests.filter(seen).stream()
                         .filter(one -> !self.is(one.subject()))
-                        .forEach(one -> tally.observe(one, now.wallMillis(), out));
+                        .forEach(one -> tally.observe(one, now.believedMillis(), out));
                 out.add(new TrustEffect.Reply<>(ask, seen.size()));
             }
             case TrustInput.LinkUp(NodeId peer, String address) -> {
@@ -178,16 +178,16 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
             case TrustInput.StandingGranted(Set<NodeId> named, boolean closed) ->
                 scores.standing().grantTo(named, closed);
             case TrustInput.BansChanged(Set<NodeId> banned) ->
-                scores.judgements().ban(banned).forEach(node -> scores.refresh(node, now.wallMillis(), out));
+                scores.judgements().ban(banned).forEach(node -> scores.refresh(node, now.believedMillis(), out));
             case TrustInput.Reported(PeerReport report, var ask) -> {
                 scores.judgements()
-                        .report(report, now.wallMillis(), out)
-                        .forEach(node -> scores.refresh(node, now.wallMillis(), out));
-                out.add(new TrustEffect.Reply<>(ask, explain(report.subject(), now.wallMillis())));
+                        .report(report, now.believedMillis(), out)
+                        .forEach(node -> scores.refresh(node, now.believedMillis(), out));
+                out.add(new TrustEffect.Reply<>(ask, explain(report.subject(), now.believedMillis())));
             }
             case TrustInput.ReportsWithdrawn(NodeId subject, var ask) -> {
                 scores.judgements().withdraw(subject, out);
-                scores.refresh(subject, now.wallMillis(), out);
+                scores.refresh(subject, now.believedMillis(), out);
                 out.add(new TrustEffect.Reply<>(ask, subject));
             }
             case TrustInput.Verified(VerifiedNodes nodes) -> {
@@ -222,13 +222,13 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
             case TrustInput.RingSigned(RingStatement statement, byte[] signature) ->
                 rings.signed(statement, signature, now, out::ring);
             case TrustInput.RingNotSigned() -> rings.notSigned();
-            case TrustInput.Slashed(Bytes32 slot, byte[] key) -> slashing.slash(slot, key, now.wallMillis(), out);
+            case TrustInput.Slashed(Bytes32 slot, byte[] key) -> slashing.slash(slot, key, now, out);
             case TrustInput.AskRings(var ask) -> out.add(new TrustEffect.Reply<>(ask, rings.rings()));
             case TrustInput.AskTally(var ask) -> out.add(new TrustEffect.Reply<>(ask, tally.all()));
             case TrustInput.AskScores(var ask) ->
                 out.add(new TrustEffect.Reply<>(ask, scores.all(reconciler.linked())));
             case TrustInput.AskExplanation(NodeId subject, var ask) ->
-                out.add(new TrustEffect.Reply<>(ask, explain(subject, now.wallMillis())));
+                out.add(new TrustEffect.Reply<>(ask, explain(subject, now.believedMillis())));
             case TrustInput.AskState(var ask) -> out.add(new TrustEffect.Reply<>(ask, state(now.steadyMillis())));
             case TrustInput.Tick() -> tick(now, out);
         }
@@ -254,7 +254,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     }
 
     private void tick(Clocks now, Step out) {
-        witness.observe(guests.filter(probes.tick(now.steadyMillis())), now.wallMillis(), out);
+        witness.observe(guests.filter(probes.tick(now.steadyMillis())), now, out);
         reconciler.tick(now.steadyMillis(), out);
         ringExchange.tick(now.steadyMillis(), out);
         keyExchange.tick(now.steadyMillis(), out);
@@ -265,8 +265,8 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
             }
             scores.weighOthers(me, now, out);
         }
-        scores.refreshSome(now.wallMillis(), out);
-        tally.tick(now.wallMillis(), out);
+        scores.refreshSome(now.believedMillis(), out);
+        tally.tick(now.believedMillis(), out);
         rings.tick(now, out::ring);
         root.tick(now, out);
     }

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceKey;
@@ -34,7 +35,7 @@ final class Witness {
         this.linked = linked;
     }
 
-    void observe(List<Observation> seen, long wallMillis, Step out) {
+    void observe(List<Observation> seen, Clocks now, Step out) {
         Set<NodeId> touched = new LinkedHashSet<>();
         for (Observation one : seen) {
             if (self.is(one.subject())) {
@@ -42,8 +43,8 @@ final class Witness {
             } else if (!observations.hasRoomFor(one.subject()) && !evictOne(out)) {
                 out.refused("observed-full");
             } else {
-                recallOwn(one.subject(), one.evidenceClass(), wallMillis, out);
-                Aggregate after = observations.add(one, calendar.cycle(wallMillis), wallMillis);
+                recallOwn(one.subject(), one.evidenceClass(), now, out);
+                Aggregate after = observations.add(one, calendar.cycle(now.earliestMillis()), now.believedMillis());
                 out.write(TrustTables.observed(one.subject(), one.evidenceClass(), after));
                 out.add(new TrustEffect.Noted(one));
                 if (scores.mayMove(one, after.reputation())) {
@@ -52,7 +53,7 @@ final class Witness {
             }
         }
         for (NodeId subject : touched) {
-            scores.refresh(subject, wallMillis, out);
+            scores.refresh(subject, now.believedMillis(), out);
         }
     }
 
@@ -71,14 +72,14 @@ final class Witness {
     }
 
     /** Of whom nothing is known any more, this node may still hold what it has stated. Its counts go on from there. */
-    private void recallOwn(NodeId subject, EvidenceClass evidenceClass, long wallMillis, Step out) {
+    private void recallOwn(NodeId subject, EvidenceClass evidenceClass, Clocks now, Step out) {
         NodeId me = self.id();
         if (me == null || observations.of(subject).containsKey(evidenceClass)) {
             return;
         }
         EvidenceSlot held = evidence.get(new EvidenceKey(me, subject, evidenceClass));
-        if (held != null && !calendar.isFromTheFuture(held, wallMillis)) {
-            Aggregate begun = Aggregate.begin(calendar.cycle(wallMillis), wallMillis);
+        if (held != null && !calendar.isFromTheFuture(held, now.latestMillis())) {
+            Aggregate begun = Aggregate.begin(calendar.cycle(now.earliestMillis()), now.believedMillis());
             put(
                     held.key(),
                     begun.withTally(begun.tally().published(held.newest().statement())),

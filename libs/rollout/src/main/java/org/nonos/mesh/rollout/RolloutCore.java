@@ -119,7 +119,7 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
                         confirmed ? clocks.wallMillis() : seen.confirmedAtMillis(),
                         seen.companionAfter(sighting)),
                 sighting.capsule(),
-                () -> clocks.wallMillis()
+                () -> clocks.latestMillis()
                         + (isReturn(sighting) ? 0 : policy.delay().drawMillis(random)));
         if (verdict != Verdict.ACTIVE && !state.seen().companion().equals(seen.companion())) {
             // The new approvals may be those that a suspended release lacks.
@@ -168,9 +168,9 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
 
     /** Releases that come faster than they can be fetched would cancel each other for ever, so a lagging follower finishes one. */
     private Optional<Release> unfinished(Clocks clocks) {
-        long behindSinceMillis = state.backlog().behindSinceMillis(clocks.wallMillis());
+        long behindSinceMillis = state.backlog().behindSinceMillis(clocks.earliestMillis());
         boolean lagging =
-                behindSinceMillis > 0 && clocks.wallMillis() - behindSinceMillis > RolloutStatus.MAX_LAG_MILLIS;
+                behindSinceMillis > 0 && clocks.earliestMillis() - behindSinceMillis > RolloutStatus.MAX_LAG_MILLIS;
         boolean underWay =
                 prepared || work.filter(it -> it.step() == Work.Step.PREPARE).isPresent();
         return next.filter(_ -> lagging && underWay && policy.keepsSuperseded())
@@ -185,7 +185,7 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
         }
         return state.backlog()
                 .candidates(policy)
-                .filter(it -> it.dueAtMillis() <= clocks.wallMillis())
+                .filter(it -> it.dueAtMillis() <= clocks.earliestMillis())
                 .map(Backlog.Entry::release)
                 .findFirst()
                 .or(() -> state.running().filter(_ -> verdict == Verdict.LOST));
@@ -193,8 +193,11 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
 
     private void tick(Clocks clocks, Effects<RolloutEffect> out) {
         work = Optional.empty();
-        state = state.with(
-                state.backlog().dueBy(clocks.wallMillis() + policy.delay().maxMillis()));
+        if (clocks.steadyMillis() < freshUntilMillis) {
+            // A node whose clock is far behind reaches no peer, so only a confirmed lookup may shorten a delay.
+            state = state.with(
+                    state.backlog().dueBy(clocks.latestMillis() + policy.delay().maxMillis()));
+        }
         choose(clocks);
         out.add(new RolloutEffect.Keep(
                 next.map(Release::capsule),
@@ -338,7 +341,7 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
         }
         long untilDueMillis = state.backlog()
                 .candidates(policy)
-                .mapToLong(it -> it.dueAtMillis() - clocks.wallMillis())
+                .mapToLong(it -> it.dueAtMillis() - clocks.earliestMillis())
                 .filter(it -> it > 0)
                 .min()
                 .orElse(Long.MAX_VALUE);

@@ -127,7 +127,7 @@ public record RolloutStatus(
 
     /** Returns the time of day since which a delay has ended without a switch, or 0 if none has. */
     public long behindSinceMillis() {
-        return state.backlog().behindSinceMillis(clocks.wallMillis());
+        return state.backlog().behindSinceMillis(clocks.earliestMillis());
     }
 
     /** Returns the time since another node confirmed the label, or since the follow was opened if none has. */

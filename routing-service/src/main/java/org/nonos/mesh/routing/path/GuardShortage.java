@@ -41,7 +41,7 @@ public final class GuardShortage {
             dialAtMillis = steadyMillis + DIAL_AGAIN_MILLIS;
             dueAtMillis = steadyMillis + ANSWER_MILLIS;
         } else if (steadyMillis >= dueAtMillis) {
-            dueAtMillis = guards.drawInShortage(clocks.wallMillis()) ? steadyMillis + ANSWER_MILLIS : dialAtMillis;
+            dueAtMillis = guards.drawInShortage(clocks.believedMillis()) ? steadyMillis + ANSWER_MILLIS : dialAtMillis;
         }
     }
 

@@ -85,7 +85,7 @@ public final class Vanguards {
             Relay drawn = chooser.pickListed(candidates, 0);
             candidates.remove(drawn);
             active.add(drawn.id());
-            sample.put(drawn.id(), clocks.wallMillis() + lifeMillis());
+            sample.put(drawn.id(), clocks.believedMillis() + lifeMillis());
             changed.add(key);
         }
         return active.size() == ACTIVE ? active : Set.copyOf(sample.keySet());

@@ -20,6 +20,7 @@ import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.TrustClient;
 import org.nonos.mesh.kit.local.Watch;
+import org.nonos.mesh.kit.loop.AgeingCore;
 import org.nonos.mesh.kit.loop.CoreLoop;
 import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.kit.store.Store;
@@ -38,6 +39,7 @@ import org.nonos.mesh.onion.handshake.HopRenewal;
 import org.nonos.mesh.onion.relay.RelayCryptography;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
+import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.fee.FeeStance;
@@ -232,9 +234,11 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
                 random);
         RoutingEffects effects = new RoutingEffects(
                 gossip, trust, gateway, line, storers, metrics, findings, clock, () -> Objects.requireNonNull(loop));
+        LayerCore<RoutingInput, RoutingEffect> ageing =
+                new AgeingCore<>(store, channels.clock().check(), _ -> core, RoutingEffect.Persist::new);
         LayerLoop<RoutingInput, RoutingEffect> fresh = new LayerLoop<>(
                 Layer.ROUTING.id(),
-                new CoreLoop<>(Layer.ROUTING.id(), core, clock, effects, store, findings, properties.inputQueue()),
+                new CoreLoop<>(Layer.ROUTING.id(), ageing, clock, effects, store, findings, properties.inputQueue()),
                 metrics.refusals(),
                 findings,
                 RoutingFindings.OVERLOADED,

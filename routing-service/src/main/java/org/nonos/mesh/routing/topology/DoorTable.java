@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.DoorList;
@@ -103,10 +104,11 @@ public final class DoorTable {
     }
 
     /** Forgets what has ended. */
-    public void upkeep(long nowMillis) {
+    public void upkeep(Clocks clocks) {
+        long nowMillis = clocks.believedMillis();
         if (oldestMillis <= nowMillis - DoorList.LIFE_MILLIS || nowMillis < sweptAtMillis) {
             List.copyOf(byNode.values()).stream()
-                    .filter(list -> !list.isCurrent(nowMillis))
+                    .filter(list -> clocks.outlives(list::isCurrent))
                     .forEach(this::remove);
             oldestMillis = byNode.values().stream()
                     .mapToLong(DoorList::issuedMillis)

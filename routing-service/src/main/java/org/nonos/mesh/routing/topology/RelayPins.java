@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.nonos.mesh.onion.handshake.CertifiedKeys;
 import org.nonos.mesh.onion.handshake.OnionKeyCertificate;
 import org.nonos.mesh.onion.handshake.OnionKeyPeriod;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -34,6 +35,7 @@ public final class RelayPins {
     private final Rows rows;
     private final int limit;
     private final Map<NodeId, CertifiedKeys> byNode = new HashMap<>();
+    private final Set<NodeId> withoutCertificate = new HashSet<>();
 
     public RelayPins(Nodes nodes, Rows rows, int limit) {
         this.nodes = nodes;
@@ -116,6 +118,7 @@ public final class RelayPins {
     public List<Write> add(OnionKeyCertificate certificate) {
         NodeId node = certificate.node();
         byNode.put(node, certificate.keys());
+        withoutCertificate.remove(node);
         nodes.lapsed().remove(node);
         return List.of(
                 Write.put(TABLE, node.toArray(), certificate.keys().toArray()),
@@ -129,25 +132,25 @@ public final class RelayPins {
     /** Forgets a pin, and returns what is to be made durable. */
     public List<Write> remove(NodeId node) {
         byNode.remove(node);
+        withoutCertificate.remove(node);
         nodes.lapsed().remove(node);
         return List.of(Write.delete(TABLE, node.toArray()), Write.delete(CERTIFICATES, node.toArray()));
     }
 
     /** Takes the nodes with lapsed certificates out of the draws, and returns what is to be made durable. */
-    public List<Write> sweep(long nowMillis) {
+    public List<Write> sweep(Clocks clocks) {
         List<Write> writes = new ArrayList<>();
-        Set<NodeId> before = new HashSet<>(nodes.lapsed());
         nodes.lapsed().clear();
         for (Map.Entry<NodeId, CertifiedKeys> pin : new TreeMap<>(byNode).entrySet()) {
             NodeId node = pin.getKey();
-            if (!hasLapsed(node, nowMillis)) {
+            if (!hasLapsed(node, clocks.wallMillis())) {
                 continue;
             }
             nodes.lapsed().add(node);
-            long age = periodOf(node, nowMillis) - pin.getValue().period();
+            long age = periodOf(node, clocks.earliestMillis()) - pin.getValue().period();
             if (age > FORGOTTEN_PERIODS && 2 * byNode.size() >= limit) {
                 writes.addAll(remove(node));
-            } else if (age > 0 && !before.contains(node)) {
+            } else if (age > 0 && hasLapsed(node, clocks.earliestMillis()) && withoutCertificate.add(node)) {
                 writes.add(Write.delete(CERTIFICATES, node.toArray()));
             }
         }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -294,7 +295,8 @@ public final class Roll {
     }
 
     /** Forgets what has ended, and what is of a network that is not the mesh's. */
-    public void upkeep(long nowMillis) {
+    public void upkeep(Clocks clocks) {
+        long nowMillis = clocks.believedMillis();
         boolean local = nodes.linked().isEmpty() || nodes.isLocalMesh();
         long endedByMillis =
                 byNode.size() < LONG_LINES ? nowMillis : nowMillis - Math.floorMod(nowMillis, SWEEP_MILLIS);
@@ -304,7 +306,7 @@ public final class Roll {
             return;
         }
         List<NodeId> over = byNode.values().stream()
-                .filter(entry -> !entry.line.isCurrent(nowMillis) || entry.group.isEmpty() && !local)
+                .filter(entry -> clocks.outlives(entry.line::isCurrent) || entry.group.isEmpty() && !local)
                 .map(entry -> entry.line.node())
                 .toList();
         over.forEach(this::drop);

@@ -34,7 +34,7 @@ public final class Seniority {
         }
         dueAtMillis = now.steadyMillis() + pauseMillis;
         pauseMillis = PAUSES.after(pauseMillis);
-        List<NodeId> seniors = seen.seniors(now.wallMillis());
+        List<NodeId> seniors = seen.seniors(now.believedMillis());
         List<NodeId> trusted = nodes.all().stream()
                 .filter(it -> it.verdict() == TrustLevel.TRUSTED)
                 .map(Relay::id)

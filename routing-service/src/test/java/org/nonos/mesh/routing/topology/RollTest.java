@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.IdentityKey;
@@ -79,7 +80,7 @@ class RollTest {
                     .isEmpty();
         }
         nodes.linkUp(key(9).nodeId(), "11.0.0.9:1");
-        roll.upkeep(NOW);
+        roll.upkeep(Clocks.at(NOW));
         assertThat(roll.size()).isZero();
     }
 
@@ -97,7 +98,7 @@ class RollTest {
         again.restore(new byte[] {1, 2, 3});
         assertThat(again.size()).isEqualTo(2);
         assertThat(others.find(key(1).nodeId()).orElseThrow().isListed()).isTrue();
-        again.upkeep(NOW + 15 * 60_000);
+        again.upkeep(Clocks.at(NOW + 15 * 60_000));
         assertThat(again.size()).isEqualTo(1);
         assertThat(others.find(key(1).nodeId())).isEmpty();
         assertThat(again.changes()).extracting(Write::value).containsOnlyNulls().hasSize(1);

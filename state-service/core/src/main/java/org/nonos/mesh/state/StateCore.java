@@ -263,6 +263,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         boolean jumpedOrConfirmed = clock.turnTo(clocks, 0) && hasBegun;
         begin(out);
         turnCycle(out);
+        running.turnTo(clocks, out);
         if (jumpedOrConfirmed) {
             expire(new ArrayList<>(), out);
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.tests.acceptance.Typed;
+import org.nonos.mesh.tests.stores.StoreFaultsTest;
 
 /** What no file of the repository may hold. */
 class RepositoryTest {
@@ -22,6 +23,17 @@ class RepositoryTest {
                     .as("%s holds unfinished work", SourceTree.ROOT.relativize(source))
                     .isFalse();
         }
+    }
+
+    @Test
+    void everyStoreOfANodeIsInTheSeededTestOfFaults() {
+        Pattern store = Pattern.compile("\"([\\w-]+\\.db)\"");
+        List<String> stores = SourceTree.mainSources().stream()
+                .filter(source -> !SourceTree.ROOT.relativize(source).startsWith("tools"))
+                .flatMap(source -> store.matcher(SourceTree.read(source)).results())
+                .map(match -> match.group(1))
+                .toList();
+        assertThat(stores).contains("state.db").isSubsetOf(StoreFaultsTest.files());
     }
 
     @Test

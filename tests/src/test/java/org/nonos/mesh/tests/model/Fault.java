@@ -45,7 +45,7 @@ record Fault(String effect, Theme theme, String file, String guard, String repla
                         "a wrong clock deletes",
                         Theme.ACCIDENTS,
                         "libs/protocol/src/main/java/org/nonos/mesh/protocol/clock/ClockCheck",
-                        "confirms(now) || assumed",
+                        "agreed || assumed",
                         "true"),
                 new Fault(
                         "an offline withdrawal is called done",

@@ -63,8 +63,9 @@ final class Bills {
 
     void lapse(FeeStep step) {
         bills.newestFirst().stream()
-                .filter(bill ->
-                        !bill.isOver() && !bill.isUnderWay() && step.wallMillis - bill.madeAtMillis() > LAPSE_MILLIS)
+                .filter(bill -> !bill.isOver()
+                        && !bill.isUnderWay()
+                        && step.earliestMillis - bill.madeAtMillis() > LAPSE_MILLIS)
                 .forEach(bill -> errands.moveOn(bill.in(Bill.State.LAPSED), step));
     }
 

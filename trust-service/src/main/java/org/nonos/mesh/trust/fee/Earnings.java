@@ -31,7 +31,7 @@ final class Earnings {
     }
 
     void add(Earned more, FeeStep step) {
-        long hour = Math.max(0, step.wallMillis) / HOUR_MILLIS * HOUR_MILLIS;
+        long hour = Math.max(0, step.believedMillis) / HOUR_MILLIS * HOUR_MILLIS;
         total = total.plus(more);
         step.write(Write.put(FeeCore.EARNINGS, key(EVER), total.bytes()));
         step.write(Write.put(

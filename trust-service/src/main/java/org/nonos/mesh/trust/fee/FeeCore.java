@@ -197,7 +197,7 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
 
     private void scored(NodeId peer, FeeStep step) {
         links.find(peer).ifPresent(link -> {
-            link.score = standings.scoreNow(peer, step.wallMillis);
+            link.score = standings.scoreNow(peer, step.believedMillis);
             if (Credit.of(link.score, ledger.of(peer).repaid) != link.creditGiven) {
                 step.touched.add(peer);
             }

@@ -13,6 +13,8 @@ import org.nonos.mesh.protocol.identity.NodeId;
 final class FeeStep {
 
     final long wallMillis;
+    final long believedMillis;
+    final long earliestMillis;
     final long steadyMillis;
 
     /** Peers with whom something has changed. */
@@ -23,6 +25,8 @@ final class FeeStep {
 
     FeeStep(Clocks clocks) {
         this.wallMillis = clocks.wallMillis();
+        this.believedMillis = clocks.believedMillis();
+        this.earliestMillis = clocks.earliestMillis();
         this.steadyMillis = clocks.steadyMillis();
     }
 

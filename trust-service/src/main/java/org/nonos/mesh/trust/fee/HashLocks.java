@@ -207,7 +207,7 @@ final class HashLocks {
     }
 
     private static boolean hasEnded(HashLock lock, FeeStep step) {
-        return step.wallMillis > (lock.isOpen() ? lock.toUntilMillis : lock.fromUntilMillis);
+        return step.earliestMillis > (lock.isOpen() ? lock.toUntilMillis : lock.fromUntilMillis);
     }
 
     void tick(FeeStep step) {

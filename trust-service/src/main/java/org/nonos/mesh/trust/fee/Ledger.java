@@ -74,7 +74,7 @@ final class Ledger {
         if (!has(peer)) {
             makeRoom(step);
         }
-        Account account = accounts.computeIfAbsent(peer, _ -> new Account(step.wallMillis));
+        Account account = accounts.computeIfAbsent(peer, _ -> new Account(step.believedMillis));
         count(account, -1);
         change.accept(account);
         count(account, 1);
@@ -149,9 +149,9 @@ final class Ledger {
     /** Debts fade by half in 30 days, so that nobody is shut out for ever. The creditor signs for it, and the debtor expects it. */
     void fade(FeeStep step) {
         for (NodeId peer : List.copyOf(accounts.keySet())) {
-            long elapsed = step.wallMillis - of(peer).fadedAtMillis;
+            long elapsed = step.believedMillis - of(peer).fadedAtMillis;
             if (Math.abs(elapsed) >= DAY_MILLIS) {
-                change(peer, step, account -> fade(account, Math.max(0, elapsed), step.wallMillis));
+                change(peer, step, account -> fade(account, Math.max(0, elapsed), step.believedMillis));
             }
         }
     }

@@ -33,9 +33,9 @@ final class LowestFare {
     }
 
     void congested(FeeStep step) {
-        long second = step.wallMillis / 1_000;
-        if (hour != step.wallMillis / HOUR_MILLIS) {
-            hour = step.wallMillis / HOUR_MILLIS;
+        long second = step.believedMillis / 1_000;
+        if (hour != step.believedMillis / HOUR_MILLIS) {
+            hour = step.believedMillis / HOUR_MILLIS;
             seconds = 0;
         }
         if (second != lastSecond) {
@@ -46,14 +46,14 @@ final class LowestFare {
 
     /** Now and then. */
     void look(FeeStep step) {
-        if (fare > 1 && Math.abs(step.wallMillis - calmSinceMillis) >= DAY_MILLIS) {
+        if (fare > 1 && Math.abs(step.believedMillis - calmSinceMillis) >= DAY_MILLIS) {
             set(fare - 1, step);
         }
     }
 
     private void set(int next, FeeStep step) {
         fare = Math.min(next, Fares.HIGHEST);
-        calmSinceMillis = step.wallMillis;
+        calmSinceMillis = step.believedMillis;
         step.write(StoredNumbers.row(FARE, fare));
         step.write(StoredNumbers.row(CALM_SINCE, calmSinceMillis));
     }

@@ -78,7 +78,7 @@ final class Paying {
 
     private long paidLately(FeeStep step) {
         return bills.newestFirst().stream()
-                .filter(bill -> bill.paidAtMillis() > step.wallMillis - DAY_MILLIS)
+                .filter(bill -> bill.paidAtMillis() > step.earliestMillis - DAY_MILLIS)
                 .mapToLong(Bill::amount)
                 .sum();
     }

@@ -223,9 +223,7 @@ public final class RingProtocol {
         seenEpoch = epoch;
         newestEpoch = settings.newestEpochAt(now.wallMillis());
         choice.choose(newestEpoch);
-        if (expire(now.wallMillis(), out)
-                || !Objects.equals(announcedChoice, chosenRoot())
-                || announcedCold != isCold()) {
+        if (expire(now, out) || !Objects.equals(announcedChoice, chosenRoot()) || announcedCold != isCold()) {
             changed(out);
         }
         NodeId me = self;
@@ -280,10 +278,11 @@ public final class RingProtocol {
     }
 
     /** True if a ring has gone. */
-    private boolean expire(long wallMillis, Effects<RingEffect> out) {
-        waiting.take(one -> !settings.isCurrent(one.statement().epoch(), wallMillis));
+    private boolean expire(Clocks now, Effects<RingEffect> out) {
+        long oldestEpoch = settings.epochAt(now.earliestMillis()) - RingSettings.PAST_EPOCHS;
+        waiting.take(one -> !settings.isCurrent(one.statement().epoch(), now.wallMillis()));
         List<AcceptedRing> past = accepted.all().stream()
-                .filter(ring -> ring.epoch() < seenEpoch - RingSettings.PAST_EPOCHS && !choice.isChosen(ring))
+                .filter(ring -> ring.epoch() < oldestEpoch && !choice.isChosen(ring))
                 .toList();
         past.forEach(ring -> drop(ring, out));
         return !past.isEmpty();

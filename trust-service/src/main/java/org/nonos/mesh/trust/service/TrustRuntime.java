@@ -20,6 +20,7 @@ import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.ViewWatchers;
 import org.nonos.mesh.kit.local.Watch;
+import org.nonos.mesh.kit.loop.AgeingCore;
 import org.nonos.mesh.kit.loop.CoreLoop;
 import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.kit.loop.LayerLoop;
@@ -29,6 +30,7 @@ import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.local.trust.PrivateScoreView;
 import org.nonos.mesh.local.trust.RingsView;
 import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.fee.CreditLimit;
 import org.nonos.mesh.protocol.fee.FeeStance;
@@ -106,14 +108,18 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustLayerEffec
         this.trustedFrom = settings.trustedFrom();
         this.refusals = refusals;
         this.wallet = properties.settlement().wallet().map(WalletClient::new);
-        TrustLayer core = new TrustLayer(
-                settings,
-                properties.limits().toLimits(),
-                ringSettings,
-                proofs.map(Proofs::keys).orElse((node, key) -> false),
-                random,
-                stored(store),
-                clock.getAsLong());
+        LayerCore<TrustLayerInput, TrustLayerEffect> core = new AgeingCore<>(
+                store,
+                channels.clock().check(),
+                now -> new TrustLayer(
+                        settings,
+                        properties.limits().toLimits(),
+                        ringSettings,
+                        proofs.map(Proofs::keys).orElse((node, key) -> false),
+                        random,
+                        stored(store),
+                        now.believedMillis()),
+                TrustEffect.Persist::new);
         this.loop = new LayerLoop<>(
                 Layer.TRUST.id(),
                 new CoreLoop<>(Layer.TRUST.id(), core, clock, this, store, findings, properties.inputQueue()),

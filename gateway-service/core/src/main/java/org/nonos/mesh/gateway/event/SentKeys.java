@@ -14,9 +14,9 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Remembers the idempotency keys of this node's operator events. A key is committed with its event, so no crash leaves the outcome unknown. */
-final class SentKeys {
-    static final long LIFETIME_MILLIS = Duration.ofDays(1).toMillis();
-    private static final int MAX_KEYS = 65_536;
+public final class SentKeys {
+    public static final long LIFETIME_MILLIS = Duration.ofDays(1).toMillis();
+    public static final int MAX_KEYS = 65_536;
 
     /** A row maps a key to {@code event id 32 | the event's time i64}. */
     private static final String EVENTS = "sent_keys";

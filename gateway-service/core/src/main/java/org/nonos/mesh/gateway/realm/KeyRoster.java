@@ -189,10 +189,10 @@ public final class KeyRoster {
     }
 
     /** Reads this node's own file. Damaged reports are left out, because peers bring them again. */
-    public void restore(byte[] saved, long wallMillis) {
+    public void restore(byte[] saved) {
         ByteReader in = new ByteReader(saved);
         while (in.remaining() > 0 && !in.failed()) {
-            KeyReport.decode(in.var(KeyReport.MAX_BYTES)).asOptional().ifPresent(it -> accept(it, wallMillis));
+            KeyReport.decode(in.var(KeyReport.MAX_BYTES)).asOptional().ifPresent(it -> accept(it, it.issuedAtMillis()));
         }
     }
 }

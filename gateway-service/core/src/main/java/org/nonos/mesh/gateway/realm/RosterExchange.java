@@ -79,10 +79,12 @@ public final class RosterExchange {
         return cursor;
     }
 
-    /** Sends each peer at most one message. */
-    public void tick(RealmKeys keys, long wallMillis) {
+    /** Sends each peer at most one message. Reports expire only by a confirmed clock. */
+    public void tick(RealmKeys keys, long wallMillis, boolean clockConfirmed) {
         roster.use(keys);
-        roster.expire(wallMillis);
+        if (clockConfirmed) {
+            roster.expire(wallMillis);
+        }
         renewOwnReport(keys, wallMillis);
         cursors.forEach(this::tell);
     }

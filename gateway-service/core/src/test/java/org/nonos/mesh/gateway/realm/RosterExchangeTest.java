@@ -26,6 +26,7 @@ class RosterExchangeTest {
     private final Map<NodeId, Node> online = new LinkedHashMap<>();
     private final List<String> refusals = new ArrayList<>();
     private long nowMillis = 1_800_000_000_000L;
+    private boolean clockConfirmed = true;
     private int sentBytes;
 
     private final class Node {
@@ -88,12 +89,21 @@ class RosterExchangeTest {
         Node newcomer = new Node(4, 2, 1);
         link(newcomer, near);
         Node restarted = new Node(4, 2, 1);
-        restarted.roster.restore(newcomer.roster.saved(), nowMillis);
+        restarted.roster.restore(newcomer.roster.saved());
         pass(KeyRoster.KEEP_MILLIS - 1);
         assertThat(restarted.stateOf(far)).containsExactly(Member.State.LACKING);
         pass(1);
         assertThat(restarted.stateOf(far)).isEmpty();
         assertThat(restarted.stateOf(middle)).containsExactly(Member.State.LACKING);
+    }
+
+    @Test
+    void anUnconfirmedJumpOfTheClockForgetsNoMember() {
+        online.keySet().retainAll(List.of(near.id));
+        clockConfirmed = false;
+        pass(2 * KeyRoster.KEEP_MILLIS);
+        pass(-2 * KeyRoster.KEEP_MILLIS);
+        assertThat(near.stateOf(far)).containsExactly(Member.State.CURRENT);
     }
 
     @Test
@@ -177,7 +187,7 @@ class RosterExchangeTest {
     private void pass(long millis) {
         nowMillis += millis;
         for (int round = 0; round < 6; round++) {
-            online.values().forEach(node -> node.exchange.tick(node.keys, nowMillis));
+            online.values().forEach(node -> node.exchange.tick(node.keys, nowMillis, clockConfirmed));
         }
     }
 }

@@ -23,6 +23,7 @@ public final class ClockCheck {
     private final LongSupplier steadyClock;
     private final BooleanSupplier peersAgree;
     private long offsetMillis;
+    private long doubtedMillis;
     private long settledAtMillis = Long.MIN_VALUE;
     private boolean agreed;
     private boolean assumed;
@@ -46,12 +47,14 @@ public final class ClockCheck {
     public synchronized boolean confirms(Clocks reading) {
         long steadyMillis = reading.steadyMillis();
         if (Math.abs(reading.wallMillis() - steadyMillis - offsetMillis) > TOLERANCE_MILLIS) {
+            doubtedMillis += reading.wallMillis() - steadyMillis - offsetMillis;
             offsetMillis = reading.wallMillis() - steadyMillis;
             settledAtMillis = steadyMillis + SETTLE_MILLIS;
             agreed = false;
             assumed = false;
         }
         agreed = agreed || (steadyMillis >= settledAtMillis && peersAgree.getAsBoolean());
+        doubtedMillis = agreed ? 0 : doubtedMillis;
         return agreed;
     }
 
@@ -70,18 +73,27 @@ public final class ClockCheck {
     /** Returns the time of day, or 0 while it is neither confirmed nor {@linkplain #assume assumed}, so that nothing seems old. */
     public synchronized long confirmedMillis() {
         Clocks now = read();
-        boolean confirmed = confirms(now) || assumed;
-        return confirmed ? now.wallMillis() : 0;
+        return agreed || assumed ? now.wallMillis() : 0;
     }
 
     /** Returns the time of day if peers agree with it at this moment, and otherwise 0. A command's files may be older than the node. */
     public synchronized long agreedMillis() {
         Clocks now = read();
-        return confirms(now) && peersAgree.getAsBoolean() ? now.wallMillis() : 0;
+        return agreed && peersAgree.getAsBoolean() ? now.wallMillis() : 0;
     }
 
-    /** Reads the two clocks that this check watches. */
-    public Clocks read() {
-        return new Clocks(wallClock.getAsLong(), 1_000 * steadyClock.getAsLong());
+    /** Reads the two clocks that this check watches. The reading doubts only the jumps of this run, and a {@link StoreClock} sees the others. */
+    public synchronized Clocks read() {
+        Clocks now = new Clocks(wallClock.getAsLong(), 1_000 * steadyClock.getAsLong());
+        confirms(now);
+        return without(doubtedMillis, now);
+    }
+
+    /** A jump that has set an unset clock is believed, because the time before it is certainly wrong. */
+    static Clocks without(long jumpMillis, Clocks reading) {
+        long believedMillis = reading.wallMillis() - jumpMillis;
+        return isUnset(believedMillis)
+                ? reading
+                : new Clocks(reading.wallMillis(), reading.steadyMicros(), believedMillis);
     }
 }

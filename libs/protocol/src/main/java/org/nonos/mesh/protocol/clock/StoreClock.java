@@ -163,6 +163,12 @@ public final class StoreClock {
         return wallMillis - Math.max(0, doubtedMillis());
     }
 
+    /** Takes a reading for a store whose rows need no position, and returns it with the time that the store believes. */
+    public Clocks believe(Clocks now) {
+        turnTo(now, 0);
+        return ClockCheck.without(doubtedMillis(), now);
+    }
+
     /** Returns the sum of the jumps that are in doubt, which is positive if the clock has moved ahead. */
     public long doubtedMillis() {
         int index = stretches.size() - 1;

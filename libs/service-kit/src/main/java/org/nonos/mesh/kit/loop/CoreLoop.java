@@ -1,7 +1,5 @@
 package org.nonos.mesh.kit.loop;
 
-import java.nio.file.Files;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -369,19 +367,11 @@ public final class CoreLoop<I, E> implements AutoCloseable {
         }
     }
 
-    /** Stands as long as the damaged file does. */
     private void showDamage() {
-        Optional<Store.Damage> damage = store == null ? Optional.empty() : store.lastDamage();
-        damage.ifPresent(found -> findings.when(
-                Files.exists(found.setAside()),
-                Finding.warning(
-                        code("STORE-MENDED"),
-                        "The " + name + " layer's store was found damaged at "
-                                + Instant.ofEpochMilli(found.foundAtMillis())
-                                + ". The readable records were kept, and the damaged file was moved to "
-                                + found.setAside() + (". " + found.loss()).stripTrailing(),
-                        "Check the disk. Delete the damaged file when you no longer need it, which also clears"
-                                + " this finding.")));
+        if (store != null) {
+            store.lastDamage()
+                    .ifPresent(it -> it.show(findings, code("STORE-MENDED"), "The " + name + " layer's store"));
+        }
     }
 
     @Override

@@ -1,11 +1,15 @@
 package org.nonos.mesh.kit.store;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.nonos.mesh.kit.health.Finding;
+import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.core.Write;
 
@@ -77,7 +81,21 @@ public interface Store extends Rows, AutoCloseable {
      * @param setAside where it is now
      * @param loss tells the operator in whole sentences what is missing, or is empty if that is not known
      */
-    record Damage(long foundAtMillis, Path setAside, String loss) {}
+    record Damage(long foundAtMillis, Path setAside, String loss) {
+
+        /** Keeps a finding about the named store raised for as long as the damaged file exists. */
+        public void show(Findings findings, String code, String store) {
+            findings.when(
+                    Files.exists(setAside),
+                    Finding.warning(
+                            code,
+                            store + " was found damaged at " + Instant.ofEpochMilli(foundAtMillis)
+                                    + ". The readable records were kept, and the damaged file was moved to "
+                                    + setAside + (". " + loss).stripTrailing(),
+                            "Check the disk. Delete the damaged file when you no longer need it, which also clears"
+                                    + " this finding."));
+        }
+    }
 
     /** One stored pair. */
     record Entry(byte[] key, byte[] value) {}

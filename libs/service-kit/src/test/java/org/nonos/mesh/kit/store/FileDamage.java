@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
@@ -48,11 +49,16 @@ public final class FileDamage {
 
     /** Copies the files of an open store, which are then as a killed process leaves them. */
     public static void copyAsAfterAKill(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.list(from)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, to.resolve(file.getFileName()));
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.skip(1).toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
+    }
+
+    /** Keeps the store's file from growing until the store is opened again. */
+    public static void fillDisk(SqliteStore store) {
+        store.limitPages(1);
     }
 
     public static void cut(Path file, long bytes) throws IOException {

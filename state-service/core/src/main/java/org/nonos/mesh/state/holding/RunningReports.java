@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.nonos.mesh.protocol.clock.ClockCheck;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.state.api.Reply;
@@ -19,13 +22,37 @@ import org.nonos.mesh.state.catalogue.RunningTable;
 /** What the local runtime reports of the capsules that it runs. */
 public final class RunningReports {
 
+    private static final long MAX_LEASE_MILLIS = 86_400_000;
+
     private final RunningTable table;
 
     /** No lease ends before this time of day. */
     private long nextExpiryMillis = Long.MIN_VALUE;
 
+    private OptionalLong clockOffsetMillis = OptionalLong.empty();
+
     public RunningReports(RunningTable table) {
         this.table = table;
+    }
+
+    /** Moves the leases with a jump of the clock, so that each lasts as long as it would have. A start cuts them to the longest lease. */
+    public void turnTo(Clocks now, Effects<StateEffect> out) {
+        long offsetMillis = now.wallMillis() - now.steadyMillis();
+        long jumpMillis = offsetMillis - clockOffsetMillis.orElse(offsetMillis);
+        boolean unchanged = clockOffsetMillis.isPresent() && Math.abs(jumpMillis) <= ClockCheck.TOLERANCE_MILLIS;
+        clockOffsetMillis = OptionalLong.of(offsetMillis);
+        if (unchanged) {
+            return;
+        }
+        for (Running leased : table.all().stream().filter(Running::hasLease).toList()) {
+            long endMillis = Math.clamp(leased.expiresAtMillis() + jumpMillis, 1, now.wallMillis() + MAX_LEASE_MILLIS);
+            if (endMillis != leased.expiresAtMillis()) {
+                List<Write> writes = new ArrayList<>();
+                table.add(leased.leasedUntil(endMillis), writes);
+                out.add(new Persist(writes));
+                nextExpiryMillis = Long.MIN_VALUE;
+            }
+        }
     }
 
     public void report(StateInput.ReportRunning report, Effects<StateEffect> out) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.proof.receipt.SlotStore;
@@ -16,7 +17,7 @@ import org.nonos.mesh.state.catalogue.Tables;
 /**
  * The slots that this node's proof key has used, in the state layer's store. What {@link #take} gave is on the disk. Keeps
  * the last {@link #KEPT_CYCLES} cycles; of older ones, and of those before the store was damaged, it gives nothing any
- * more, because it does not know.
+ * more, because it does not know. Only a confirmed clock makes a cycle old, so a clock that was ahead does not block the true cycles.
  */
 public final class SlotLedger implements SlotStore {
 
@@ -25,12 +26,22 @@ public final class SlotLedger implements SlotStore {
     /** No slot: where it is used, nobody knows which others of its cycle are. */
     private static final int UNKNOWN = 0xFFFF;
 
+    /** This is no slot either. Its one row says that its cycle and all earlier ones are forgotten. */
+    private static final int FLOOR = 0xFFFE;
+
+    /** Beyond this, the oldest cycle is forgotten even while the clock is unconfirmed. */
+    private static final int MAX_CYCLES = 4_096;
+
     private final Store store;
-    private final long lastDamagedCycle;
+    private final LongSupplier confirmedCycle;
+    private long lastDamagedCycle;
+    private long floorCycle = -1;
     private final TreeMap<Long, TreeMap<Integer, Bytes32>> used = new TreeMap<>();
 
-    public SlotLedger(Store store, ProofCycles cycles) {
+    /** @param confirmedMillis is the time of day, or 0 while no peer has confirmed the clock */
+    public SlotLedger(Store store, ProofCycles cycles, LongSupplier confirmedMillis) {
         this.store = store;
+        this.confirmedCycle = () -> cycles.cycleAt(confirmedMillis.getAsLong());
         this.lastDamagedCycle = store.lastDamage()
                 .map(damage -> cycles.cycleAt(damage.foundAtMillis()))
                 .orElse(-1L);
@@ -39,6 +50,10 @@ public final class SlotLedger implements SlotStore {
                 (key, value) -> Tables.readSlot(key, value)
                         .asOptional()
                         .ifPresent(use -> remember(use.cycle(), use.slot(), use.what())));
+        if (floorCycle < 0) {
+            // A ledger without that row has forgotten by its last cycle.
+            floorCycle = used.isEmpty() ? 0 : Math.max(0, used.lastKey() - KEPT_CYCLES);
+        }
     }
 
     /**
@@ -64,13 +79,17 @@ public final class SlotLedger implements SlotStore {
         if (before.isPresent()) {
             return OptionalInt.of(before.get());
         }
-        if (cycle <= lastDamagedCycle || (!used.isEmpty() && cycle <= used.lastKey() - KEPT_CYCLES)) {
+        long confirmed = confirmedCycle.getAsLong();
+        if (confirmed > 0) {
+            lastDamagedCycle = Math.min(lastDamagedCycle, confirmed);
+        }
+        if (cycle <= lastDamagedCycle || cycle <= floorCycle) {
             return OptionalInt.empty();
         }
         for (int step = 0; step < slots; step++) {
             int slot = (from + step) % slots;
             if (!ofCycle.containsKey(slot)) {
-                write(cycle, slot, what);
+                write(cycle, slot, what, Math.min(cycle, confirmed) - KEPT_CYCLES);
                 remember(cycle, slot, what);
                 return OptionalInt.of(slot);
             }
@@ -84,19 +103,28 @@ public final class SlotLedger implements SlotStore {
     }
 
     /** In one transaction with the forgetting of what is too old. */
-    private void write(long cycle, int slot, Bytes32 what) {
-        List<Write> writes = new ArrayList<>(List.of(Tables.slot(cycle, slot, what)));
-        used.headMap(cycle - KEPT_CYCLES, true)
+    private void write(long cycle, int slot, Bytes32 what, long oldCycle) {
+        long floor = Math.max(floorCycle, used.size() < MAX_CYCLES ? oldCycle : Math.max(oldCycle, used.firstKey()));
+        List<Write> writes = new ArrayList<>(List.of(
+                Tables.slot(cycle, slot, what),
+                Tables.noSlot(floorCycle, FLOOR),
+                Tables.slot(floor, FLOOR, Bytes32.ZERO)));
+        used.headMap(floor, true)
                 .forEach((old, slots) -> slots.keySet().forEach(each -> writes.add(Tables.noSlot(old, each))));
         try {
             store.commit(writes);
         } catch (StoreException e) {
             throw new SlotStoreUnavailableException("the slot cannot be written down: " + e.getMessage(), e);
         }
-        used.headMap(cycle - KEPT_CYCLES, true).clear();
+        used.headMap(floor, true).clear();
+        floorCycle = floor;
     }
 
     private void remember(long cycle, int slot, Bytes32 what) {
-        used.computeIfAbsent(cycle, _ -> new TreeMap<>()).put(slot, what);
+        if (slot == FLOOR) {
+            floorCycle = cycle;
+        } else {
+            used.computeIfAbsent(cycle, _ -> new TreeMap<>()).put(slot, what);
+        }
     }
 }

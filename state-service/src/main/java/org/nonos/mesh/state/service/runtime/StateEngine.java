@@ -119,7 +119,8 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
         this.knownDamage = storage.records().lastDamage();
         Limits limits =
                 parts.properties().limits().toLimits(Runtime.getRuntime().maxMemory());
-        boolean repaired = parts.storage().repair();
+        outbox = new EventOutbox(parts.storage().records(), MAX_UNTAKEN_EVENTS, new SecureRandom().nextLong());
+        parts.storage().repair(outbox::keepGap);
         Timing timing = parts.properties().toTiming();
         StateCore core = new StateCore(
                 parts.signer().nodeId(),
@@ -133,10 +134,6 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
         core.checkClockWith(parts.channels().clock().check()::confirms);
         core.keyRunningTree(parts.runningSecret());
         parts.findings().recordsDamaged(parts.storage().restore(core, progress));
-        outbox = new EventOutbox(parts.storage().records(), MAX_UNTAKEN_EVENTS, new SecureRandom().nextLong());
-        if (repaired) {
-            outbox.keepGap();
-        }
         String name = Layer.STATE.id();
         loop = new LayerLoop<>(
                 name,

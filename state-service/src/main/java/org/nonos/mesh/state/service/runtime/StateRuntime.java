@@ -102,7 +102,8 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
                 properties.receiptLifetimeCycles(),
                 rings,
                 members,
-                new SlotLedger(storage.records(), mesh.cycles()));
+                new SlotLedger(
+                        storage.records(), mesh.cycles(), channels.clock().check()::confirmedMillis));
         this.metrics = new StateMetrics(registry);
         this.refusals = new Refusals(registry, Layer.STATE.id());
         this.gateway = new GatewayAttachment(Layer.STATE, channels, this);

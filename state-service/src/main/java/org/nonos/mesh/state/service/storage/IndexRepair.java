@@ -22,21 +22,21 @@ final class IndexRepair {
 
     private IndexRepair() {}
 
-    /** Repairs the store if it was found damaged since the last repair, and returns whether it was. */
-    static boolean ifNeeded(Optional<Store.Damage> damage, Store records) {
+    /** Repairs the store if it was found damaged since the last repair. */
+    static void ifNeeded(Optional<Store.Damage> damage, Store records, Runnable beforeTheEnd) {
         damage.map(it -> new ByteWriter(Long.BYTES).i64(it.foundAtMillis()).toArray())
                 .filter(found -> records.get(REPAIRED, found).isEmpty())
                 .ifPresent(found -> records.commit(
                         List.of(CatalogueTables.rebuildWanted(), Write.put(REPAIRED, found, new byte[0]))));
         if (records.page(CatalogueTables.REBUILD, new byte[0], 1).isEmpty()) {
-            return false;
+            return;
         }
         LOG.warn("the state layer's store was damaged, so its indexes are being rebuilt");
         CatalogueTables.INDEXES.forEach(table -> records.drain(table, _ -> List.of()));
         for (String table : CatalogueTables.RECORDS) {
             records.drain(table, row -> CatalogueTables.unindexed(table, row.key(), row.value()));
         }
+        beforeTheEnd.run();
         records.drain(CatalogueTables.REBUILD, _ -> List.of());
-        return true;
     }
 }

@@ -70,9 +70,9 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
                 .anyMatch(entry -> Arrays.equals(Arrays.copyOf(entry.key(), id.length), id));
     }
 
-    /** Repairs the indexes if the store was damaged. It must come before the core is made. Returns whether it was damaged. */
-    public boolean repair() {
-        return IndexRepair.ifNeeded(records.lastDamage(), records);
+    /** Repairs the indexes if the store was damaged. It must come before the core is made. A crash repeats the repair until {@code onDamage} has run. */
+    public void repair(Runnable onDamage) {
+        IndexRepair.ifNeeded(records.lastDamage(), records, onDamage);
     }
 
     /** Gives the core its stored entries, and runs {@code progress} after each. Returns the number of damaged entries that were left out. */

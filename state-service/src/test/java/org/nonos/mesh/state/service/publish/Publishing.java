@@ -47,7 +47,7 @@ public final class Publishing implements AutoCloseable {
                 100,
                 new RingTable(),
                 org.nonos.mesh.kit.groth16.MemberProofs.off(),
-                new SlotLedger(storage.records(), mesh.cycles()));
+                new SlotLedger(storage.records(), mesh.cycles(), System::currentTimeMillis));
         receipts.unlock(key.deriveSecret("proof-key"), key);
         Limits limits = Limits.defaults();
         StateCore protocol = new StateCore(

@@ -28,10 +28,12 @@ class SlotLedgerTest {
     @TempDir
     Path folder;
 
+    private long confirmedMillis = Long.MAX_VALUE;
+
     @Test
     void givesEachThingASlotOfItsOwnUntilNoneIsLeft() {
         try (Store store = open()) {
-            SlotLedger ledger = new SlotLedger(store, CYCLES);
+            SlotLedger ledger = ledger(store);
             Set<Integer> given = new HashSet<>();
             for (int thing = 0; thing < SLOTS; thing++) {
                 given.add(ledger.take(CYCLE, what(thing), 5, SLOTS).orElseThrow());
@@ -45,10 +47,10 @@ class SlotLedgerTest {
     @Test
     void whatWasGivenIsOnTheDiskAndTheSameThingKeepsItsSlot() {
         try (Store store = open()) {
-            new SlotLedger(store, CYCLES).take(CYCLE, what(1), 3, SLOTS);
+            ledger(store).take(CYCLE, what(1), 3, SLOTS);
         }
         try (Store store = open()) {
-            SlotLedger ledger = new SlotLedger(store, CYCLES);
+            SlotLedger ledger = ledger(store);
             assertThat(ledger.take(CYCLE, what(1), 9, SLOTS)).hasValue(3);
             assertThat(ledger.take(CYCLE, what(2), 3, SLOTS)).hasValue(4);
         }
@@ -57,14 +59,14 @@ class SlotLedgerTest {
     @Test
     void forgetsOldCyclesAndGivesNothingOfThemEvenAfterARestart() {
         try (Store store = open()) {
-            SlotLedger ledger = new SlotLedger(store, CYCLES);
+            SlotLedger ledger = ledger(store);
             ledger.take(CYCLE, what(1), 0, SLOTS);
             long last = CYCLE + SlotLedger.KEPT_CYCLES - 1;
             ledger.take(last, what(2), 0, SLOTS);
-            assertThat(entries(store)).isEqualTo(2);
+            assertThat(entries(store)).isEqualTo(3);
             ledger.take(last + 1, what(3), 0, SLOTS);
-            assertThat(entries(store)).isEqualTo(2);
-            for (SlotLedger each : new SlotLedger[] {ledger, new SlotLedger(store, CYCLES)}) {
+            assertThat(entries(store)).isEqualTo(3);
+            for (SlotLedger each : new SlotLedger[] {ledger, ledger(store)}) {
                 assertThat(each.take(CYCLE, what(4), 0, SLOTS)).isEqualTo(OptionalInt.empty());
                 assertThat(each.take(CYCLE, what(1), 0, SLOTS)).isEqualTo(OptionalInt.empty());
             }
@@ -77,7 +79,7 @@ class SlotLedgerTest {
         Files.write(file, new byte[] {1, 2, 3});
         try (Store store = SqliteStore.openMending(file)) {
             long damaged = CYCLES.cycleAt(store.lastDamage().orElseThrow().foundAtMillis());
-            SlotLedger ledger = new SlotLedger(store, CYCLES);
+            SlotLedger ledger = ledger(store);
             assertThat(ledger.take(damaged, what(1), 0, SLOTS)).isEmpty();
             assertThat(ledger.take(damaged + 1, what(1), 0, SLOTS)).hasValue(0);
         }
@@ -87,7 +89,7 @@ class SlotLedgerTest {
     void givesNothingOfACycleThatWasForgotten() {
         try (Store store = open()) {
             SlotLedger.forget(CYCLE, store);
-            SlotLedger ledger = new SlotLedger(store, CYCLES);
+            SlotLedger ledger = ledger(store);
             assertThat(ledger.take(CYCLE, what(1), 0, SLOTS)).isEmpty();
             assertThat(ledger.take(CYCLE + 1, what(1), 0, SLOTS)).hasValue(0);
         }
@@ -96,10 +98,38 @@ class SlotLedgerTest {
     @Test
     void withoutADiskThereIsNoSlot() {
         Store store = open();
-        SlotLedger ledger = new SlotLedger(store, CYCLES);
+        SlotLedger ledger = ledger(store);
         store.close();
         assertThatThrownBy(() -> ledger.take(CYCLE, what(1), 0, SLOTS))
                 .isInstanceOf(SlotStore.SlotStoreUnavailableException.class);
+    }
+
+    @Test
+    void aSlotFromAClockThatWasAheadNeitherBlocksNorFreesTheTrueCycles() {
+        try (Store store = open()) {
+            SlotLedger ledger = ledger(store);
+            ledger.take(CYCLE, what(1), 0, SLOTS);
+            confirmedMillis = 0;
+            ledger.take(CYCLE + 500_000, what(2), 0, SLOTS);
+            confirmedMillis = CYCLES.startMillis(CYCLE);
+
+            assertThat(ledger(store).take(CYCLE, what(3), 0, SLOTS)).hasValue(1);
+        }
+    }
+
+    @Test
+    void damageThatWasFoundUnderAClockThatWasAheadBlocksOneTrueCycle() throws IOException {
+        Path file = Files.write(folder.resolve("slots.db"), new byte[] {1, 2, 3});
+        try (Store store = SqliteStore.openMending(file)) {
+            SlotLedger ledger = ledger(store);
+            confirmedMillis = CYCLES.startMillis(CYCLE);
+            assertThat(ledger.take(CYCLE, what(1), 0, SLOTS)).isEmpty();
+            assertThat(ledger.take(CYCLE + 1, what(1), 0, SLOTS)).hasValue(0);
+        }
+    }
+
+    private SlotLedger ledger(Store store) {
+        return new SlotLedger(store, CYCLES, () -> confirmedMillis);
     }
 
     private Store open() {

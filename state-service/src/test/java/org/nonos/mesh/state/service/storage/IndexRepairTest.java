@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.kit.store.SqliteStore;
@@ -24,17 +25,23 @@ class IndexRepairTest {
         try (Store store = SqliteStore.open(folder.resolve("state.db"))) {
             store.commit(List.of(INDEX_ROW, Write.put(CatalogueTables.RECEIPTS, KEY, new byte[9])));
 
-            assertThat(IndexRepair.ifNeeded(damage, store)).isTrue();
+            assertThat(repairs(damage, store)).isTrue();
             assertThat(store.get(Tables.RECEIPT, KEY)).contains(new byte[9]);
             assertThat(store.get(INDEX_ROW.table(), KEY)).isEmpty();
 
             store.commit(List.of(INDEX_ROW));
-            assertThat(IndexRepair.ifNeeded(damage, store)).isFalse();
+            assertThat(repairs(damage, store)).isFalse();
             assertThat(store.get(INDEX_ROW.table(), KEY)).isPresent();
 
             store.commit(List.of(CatalogueTables.rebuildWanted()));
-            assertThat(IndexRepair.ifNeeded(Optional.empty(), store)).isTrue();
+            assertThat(repairs(Optional.empty(), store)).isTrue();
             assertThat(store.get(INDEX_ROW.table(), KEY)).isEmpty();
         }
+    }
+
+    private static boolean repairs(Optional<Store.Damage> damage, Store store) {
+        AtomicBoolean told = new AtomicBoolean();
+        IndexRepair.ifNeeded(damage, store, () -> told.set(true));
+        return told.get();
     }
 }

@@ -9,7 +9,6 @@ import org.nonos.mesh.approval.ApprovalLedger;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
-import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.rollout.Release;
 import org.nonos.mesh.rollout.RolloutDriver;
@@ -73,7 +72,7 @@ abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, Fol
                 new RolloutPolicy(
                         spec.delay(), !shared, shared ? SHARED_RECHECK_MILLIS : Intervals.MINUTE, staleMillis),
                 this,
-                () -> new Clocks(context.nowMillis(), 1_000 * context.steadyMillis()),
+                context.clock()::read,
                 context.random());
         this.copies = new FollowCopies(this);
         this.judge = new ReleaseJudge(this, ledger);

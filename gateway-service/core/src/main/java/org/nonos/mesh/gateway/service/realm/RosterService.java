@@ -12,13 +12,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.realm.KeyRoster;
 import org.nonos.mesh.gateway.realm.RosterExchange;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.LinkListener;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.kit.local.NodeClock;
 import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
@@ -41,7 +41,7 @@ final class RosterService implements LinkListener, AutoCloseable {
 
     private final Links links;
     private final Path file;
-    private final LongSupplier wallMillis;
+    private final NodeClock clock;
     private final Consumer<String> refusals;
     private final KeyRoster roster;
     private final RosterExchange exchange;
@@ -53,10 +53,10 @@ final class RosterService implements LinkListener, AutoCloseable {
     private long savedSerial;
     private boolean closed;
 
-    RosterService(Links links, IdentityCustody identity, LongSupplier wallMillis, Consumer<String> refusals) {
+    RosterService(Links links, IdentityCustody identity, NodeClock clock, Consumer<String> refusals) {
         this.links = links;
         this.file = identity.folder().path().resolve("realm-members");
-        this.wallMillis = wallMillis;
+        this.clock = clock;
         this.refusals = refusals;
         this.roster = new KeyRoster(links.self(), links.gate().keys(), KeyRoster.MAX_MEMBERS);
         this.exchange = new RosterExchange(roster, identity.key(), this::send, refusals);
@@ -65,7 +65,8 @@ final class RosterService implements LinkListener, AutoCloseable {
     void start(Runnable everySecond) {
         submit(this::restore);
         worker.scheduleWithFixedDelay(
-                new PeriodicTask(() -> step(() -> exchange.tick(links.gate().keys(), wallMillis.getAsLong()))),
+                new PeriodicTask(() -> step(() -> exchange.tick(
+                        links.gate().keys(), clock.getAsLong(), clock.check().isConfirmed()))),
                 0,
                 1,
                 TimeUnit.SECONDS);
@@ -92,7 +93,7 @@ final class RosterService implements LinkListener, AutoCloseable {
         }
         submit(() -> {
             room.release();
-            exchange.received(link.peer(), payload, wallMillis.getAsLong());
+            exchange.received(link.peer(), payload, clock.getAsLong());
         });
     }
 
@@ -128,7 +129,7 @@ final class RosterService implements LinkListener, AutoCloseable {
     private void restore() {
         try {
             if (Files.exists(file)) {
-                roster.restore(Files.readAllBytes(file), wallMillis.getAsLong());
+                roster.restore(Files.readAllBytes(file));
             }
         } catch (IOException e) {
             LOG.warn("{} cannot be read, so the list of members comes from peers alone: {}", file, e.getMessage());

@@ -2,7 +2,6 @@ package org.nonos.mesh.gateway.service.web;
 
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -22,6 +21,9 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.event.SentKeys;
+import org.nonos.mesh.gateway.service.health.FindingSource;
+import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.protocol.clock.ClockCheck;
 import org.nonos.mesh.protocol.clock.StoreClock;
@@ -36,7 +38,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * Remembers on disk which idempotency keys have been used, and what their requests were answered. An answer can contain a link or a token,
  * so each is encrypted under the node's identity and its key, which is not stored. All calls block.
  */
-public final class AnswerTable implements AutoCloseable {
+public final class AnswerTable implements FindingSource, AutoCloseable {
 
     public static final String FILE = "idempotency.db";
 
@@ -49,8 +51,7 @@ public final class AnswerTable implements AutoCloseable {
 
     /** Beyond any of these, the oldest keys are forgotten. */
     public record Limits(int maxKeys, long maxBytes, long lifetimeMillis) {
-        public static final Limits DEFAULTS =
-                new Limits(65_536, 64L << 20, Duration.ofDays(1).toMillis());
+        public static final Limits DEFAULTS = new Limits(SentKeys.MAX_KEYS, 64L << 20, SentKeys.LIFETIME_MILLIS);
     }
 
     /** Identifies one key of one caller. */
@@ -82,7 +83,7 @@ public final class AnswerTable implements AutoCloseable {
     private final Set<Bytes32> running = new HashSet<>();
     private long totalBytes;
     private long nextNumber = 1;
-    private @Nullable Store store;
+    private volatile @Nullable Store store;
     private @Nullable StoreClock clock;
 
     /** @param opener is called at the first key, so a node whose clients send none has no such file */
@@ -256,6 +257,13 @@ public final class AnswerTable implements AutoCloseable {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java cannot do AES-GCM", e);
         }
+    }
+
+    @Override
+    public void refresh(Findings findings) {
+        Optional.ofNullable(store)
+                .flatMap(Store::lastDamage)
+                .ifPresent(it -> it.show(findings, "GATEWAY-KEYS-STORE-MENDED", "The store of idempotency keys"));
     }
 
     @Override

@@ -38,7 +38,6 @@ import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.install.FollowedDisk;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.install.InstallFailure;
-import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.rollout.RolloutFailure;
 import org.nonos.mesh.rollout.follow.LabelName;
 import org.nonos.mesh.rollout.writer.FollowSpec;
@@ -421,12 +420,8 @@ public final class FollowCommand implements Callable<Integer> {
                         node.json ? Optional.of(source::lastAnswer) : Optional.empty(),
                         report,
                         () -> reporting.leaveLabel(node.own(), asJob(target)));
-                FolderRollout rollout = new FolderRollout(new FolderRollout.Parts(
-                        folder,
-                        source,
-                        terms,
-                        printed,
-                        () -> new Clocks(System.currentTimeMillis(), System.nanoTime() / 1_000)));
+                FolderRollout rollout = new FolderRollout(
+                        new FolderRollout.Parts(folder, source, terms, printed, source.clock()::read));
                 source.writer()
                         .during(
                                 () -> rounds.run(new FollowRounds(folder, rollout, printed)),

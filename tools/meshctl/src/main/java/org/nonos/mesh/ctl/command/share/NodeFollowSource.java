@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
@@ -25,6 +26,7 @@ import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.install.VersionSource;
+import org.nonos.mesh.protocol.clock.ClockCheck;
 import org.nonos.mesh.rollout.writer.WriterReply;
 import org.nonos.mesh.rollout.writer.WriterRequest;
 import org.nonos.mesh.zone.Label;
@@ -44,6 +46,11 @@ final class NodeFollowSource implements FollowSource {
     private List<String> required = List.of();
     private final boolean showsBars;
     private ObjectNode lastAnswer = JsonMapper.shared().createObjectNode();
+    private volatile long confirmedTimeMillis;
+    private final ClockCheck clock = new ClockCheck(
+            System::currentTimeMillis,
+            () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+            () -> Math.abs(System.currentTimeMillis() - confirmedTimeMillis) < ClockCheck.TOLERANCE_MILLIS);
 
     NodeFollowSource(
             ReadSession session,
@@ -59,6 +66,11 @@ final class NodeFollowSource implements FollowSource {
         this.unpack = unpack;
         this.outsideLinks = outsideLinks;
         this.showsBars = showsBars;
+    }
+
+    /** Returns the check of this machine's clock, which counts as confirmed when the node has confirmed its own. */
+    ClockCheck clock() {
+        return clock;
     }
 
     /** Returns a copy of the JSON of the last read. */
@@ -88,6 +100,7 @@ final class NodeFollowSource implements FollowSource {
     private ReadJson taken(Answer<ReadJson> answer) {
         GetCommand.warn(answer.value());
         lastAnswer = (ObjectNode) answer.json();
+        confirmedTimeMillis = answer.value().confirmedTimeMillis();
         return answer.value();
     }
 
