@@ -197,6 +197,27 @@ class RolloutCoreTest extends WithFollower {
         assertThat(stored.sinceMillis()).isEqualTo(nowMillis - DAY + 89 * MINUTE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"400,true", "-400,true", "-999,false"})
+    void aWrongClockNeitherEndsNorProlongsADelay(int days, boolean duringTheRun) {
+        start(DAY);
+        release(1, 0);
+        release(2, HOUR);
+        aheadMillis = days * DAY;
+        seesJump = duringTheRun;
+        confirmed = duringTheRun;
+        start(DAY);
+        pass(2 * HOUR);
+        aheadMillis = 0;
+        confirmed = true;
+        look();
+        pass(20 * HOUR);
+        assertThat(taken).containsExactly(1);
+
+        pass(HOUR);
+        assertThat(taken).containsExactly(1, 2);
+    }
+
     @Test
     void aNewerReleaseEndsTheFetchOfAFollowerThatDoesNotLag() {
         start(0);

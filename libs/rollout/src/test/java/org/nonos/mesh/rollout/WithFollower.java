@@ -32,6 +32,8 @@ abstract class WithFollower {
     final List<Integer> taken = new ArrayList<>();
     final Host host = new Host();
     long nowMillis = 1_000 * DAY;
+    long aheadMillis;
+    boolean seesJump = true;
     int epoch = 1;
     int revision;
     Optional<Bytes32> label = Optional.empty();
@@ -120,7 +122,7 @@ abstract class WithFollower {
                 stored,
                 new RolloutPolicy(new FollowDelay(delayMillis, delayMillis), keepsSuperseded, HOUR, DAY),
                 host,
-                () -> Clocks.at(nowMillis),
+                () -> new Clocks(nowMillis + aheadMillis, 1_000 * nowMillis, nowMillis + (seesJump ? 0 : aheadMillis)),
                 new Random(1));
     }
 

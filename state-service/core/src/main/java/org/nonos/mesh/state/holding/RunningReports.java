@@ -45,7 +45,7 @@ public final class RunningReports {
             return;
         }
         for (Running leased : table.all().stream().filter(Running::hasLease).toList()) {
-            long endMillis = Math.clamp(leased.expiresAtMillis() + jumpMillis, 1, now.wallMillis() + MAX_LEASE_MILLIS);
+            long endMillis = Math.max(1, Math.min(leased.expiresAtMillis() + jumpMillis, now.wallMillis() + MAX_LEASE_MILLIS));
             if (endMillis != leased.expiresAtMillis()) {
                 List<Write> writes = new ArrayList<>();
                 table.add(leased.leasedUntil(endMillis), writes);

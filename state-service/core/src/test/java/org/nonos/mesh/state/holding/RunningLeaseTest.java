@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.SimulatedMesh;
@@ -37,6 +39,17 @@ class RunningLeaseTest {
         mesh.run(2_000);
         assertThat(running()).isEmpty();
         node.restart();
+        assertThat(running()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {40, -1})
+    void aJumpOfTheClockNeitherEndsNorProlongsALease(int days) {
+        report(1, 10_000);
+        node.setClockAhead(days * 86_400_000L);
+        mesh.run(9_000);
+        assertThat(running()).hasSize(1);
+        mesh.run(2_000);
         assertThat(running()).isEmpty();
     }
 

@@ -51,8 +51,11 @@ public final class SlotLedger implements SlotStore {
                         .asOptional()
                         .ifPresent(use -> remember(use.cycle(), use.slot(), use.what())));
         if (floorCycle < 0) {
-            // A ledger without that row has forgotten by its last cycle.
-            floorCycle = used.isEmpty() ? 0 : Math.max(0, used.lastKey() - KEPT_CYCLES);
+            // A ledger without that row has forgotten by the last cycle in which it gave a slot.
+            floorCycle = used.entrySet().stream()
+                    .filter(it -> it.getValue().firstKey() != UNKNOWN)
+                    .mapToLong(it -> it.getKey() - KEPT_CYCLES)
+                    .reduce(0, Math::max);
         }
     }
 

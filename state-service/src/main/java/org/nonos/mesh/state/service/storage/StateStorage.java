@@ -52,7 +52,7 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
 
     /** Whether there is content and the records know of no capsule; before the core runs, which may learn of one. */
     public boolean recordsLost() {
-        if (Stream.of(CatalogueTables.MANIFESTS, Tables.MANIFEST)
+        if (Stream.of(CatalogueTables.MANIFESTS, Tables.MANIFEST, Tables.PRIVATE_MANIFEST)
                 .anyMatch(table -> !records.page(table, new byte[0], 1).isEmpty())) {
             return false;
         }

@@ -16,8 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.service.Settings;
 import org.nonos.mesh.state.service.publish.Publishing;
 
@@ -54,6 +56,16 @@ class StateStorageTest {
         assertThat(ContentStore.open(root).read(Bytes32.ZERO, 0, 2)).isPresent();
         try (var files = Files.list(root)) {
             assertThat(files).containsExactly(root.resolve("00"));
+        }
+    }
+
+    @Test
+    void contentWithOnlyAPrivateManifestIsNoLoss() throws IOException {
+        try (StateStorage storage = StateStorage.open(folder.resolve("state"))) {
+            storage.content().write(Bytes32.ZERO, 0, List.of(new byte[] {1}));
+            assertThat(storage.recordsLost()).isTrue();
+            storage.records().commit(List.of(Write.put(Tables.PRIVATE_MANIFEST, Bytes32.ZERO.toArray(), new byte[1])));
+            assertThat(storage.recordsLost()).isFalse();
         }
     }
 
