@@ -11,7 +11,7 @@ import org.nonos.mesh.apps.sharing.zone.store.RowTable;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** Writes the rows of zones, follows and labels, each of which is an encrypted file. {@code SharingModelTest} gives zones wrong clocks. */
+/** Writes the rows of zones, follows and labels, each of which is an encrypted file with a second copy. {@code SharingModelTest} gives zones wrong clocks. */
 final class ZoneRowsUser extends StoreUser {
     private static final RowFormat<Bytes32> FORMAT =
             new RowFormat<>((value, out) -> out.bytes32(value), ByteReader::bytes32);
@@ -31,7 +31,7 @@ final class ZoneRowsUser extends StoreUser {
 
     @Override
     void open(Path folder) {
-        tables = new FileTables(folder, new byte[32], new SecureRandom());
+        tables = FileTables.irreplaceable(folder, new byte[32], new SecureRandom());
         table = tables.open(file(), FORMAT);
     }
 
@@ -56,7 +56,7 @@ final class ZoneRowsUser extends StoreUser {
     Object damage() {
         List<Bytes32> unreadable =
                 table.keys().stream().filter(key -> table.get(key).isEmpty()).toList();
-        damages += tables.hasDamage() ? 1 : 0;
+        damages += tables.damagedFolders().size();
         unreadable.forEach(table::remove);
         return damages;
     }
@@ -66,13 +66,14 @@ final class ZoneRowsUser extends StoreUser {
         Bytes32 key = device.randomId();
         Bytes32 value = device.randomId();
         table.put(key, value);
-        acknowledge(key.hex(), value.hex());
+        acknowledge(DECISION + " " + key.hex(), value.hex());
     }
 
     @Override
     Map<String, String> facts() {
         Map<String, String> found = new TreeMap<>();
-        table.keys().forEach(key -> table.get(key).ifPresent(value -> found.put(key.hex(), value.hex())));
+        table.keys()
+                .forEach(key -> table.get(key).ifPresent(value -> found.put(DECISION + " " + key.hex(), value.hex())));
         return found;
     }
 }

@@ -146,7 +146,10 @@ public final class StoreClock {
         while (index > 0 && stretches.get(index).firstPosition() > position) {
             index--;
         }
-        return datedAtMillis + stretches.get(index).correctionMillis();
+        Stretch stretch = stretches.get(index);
+        // Nothing is known of the clock that dated a row before the first stretch, whose record may have been damaged.
+        return (position < stretch.firstPosition() ? Math.max(datedAtMillis, stretch.beganAtMillis()) : datedAtMillis)
+                + stretch.correctionMillis();
     }
 
     public long ageMillis(long position, long datedAtMillis) {

@@ -39,7 +39,7 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
             createPrivate(path);
             refuseOpenPermissions(path);
             if (DiskBudget.of(path) == DiskBudget.FULL) {
-                new SpareFile(path).giveUp();
+                new SpareFile(path).giveUpOwn();
             }
             FileChannel channel = lockFile(path.resolve("lock"));
             FileLock lock = FileLocks.tryLock(channel).orElse(null);

@@ -26,6 +26,11 @@ public enum DiskBudget {
         return Math.min(MAX_RESERVE_BYTES, diskBytes / RESERVE_SHARE);
     }
 
+    /** Returns the room that zones leave to the rest of the node on a disk of this size. */
+    public static long zoneReserveBytes(long diskBytes) {
+        return 4 * reserveBytes(diskBytes);
+    }
+
     /** Looks at the disk of a folder. A disk that does not tell its size counts as ample. */
     public static DiskBudget of(Path folder) {
         OptionalLong freeBytes = DiskRoom.freeBytes(folder);

@@ -73,7 +73,9 @@ public final class SqliteStore implements Store {
     }
 
     private synchronized void keepSpare() {
-        if (!closed && !spare.keep()) {
+        if (!closed) {
+            // Another layer may take the file at any time.
+            spare.keep();
             SPARE_DELAY.execute(this::keepSpare);
         }
     }
@@ -177,7 +179,6 @@ public final class SqliteStore implements Store {
         } catch (SQLException e) {
             StoreException failure = failure(verb, e);
             if (failure.trouble() == StoreTrouble.FULL && spare.giveUp()) {
-                SPARE_DELAY.execute(this::keepSpare);
                 return attempt(verb, work);
             }
             if (failure.trouble() != StoreTrouble.DAMAGED || mending == null) {

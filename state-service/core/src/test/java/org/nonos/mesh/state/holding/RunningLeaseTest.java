@@ -43,10 +43,10 @@ class RunningLeaseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {40, -1})
-    void aJumpOfTheClockNeitherEndsNorProlongsALease(int days) {
+    @ValueSource(ints = {1_000, -10})
+    void aJumpOfTheClockNeitherEndsNorProlongsALease(int hours) {
         report(1, 10_000);
-        node.setClockAhead(days * 86_400_000L);
+        node.setClockAhead(hours * 3_600_000L);
         mesh.run(9_000);
         assertThat(running()).hasSize(1);
         mesh.run(2_000);

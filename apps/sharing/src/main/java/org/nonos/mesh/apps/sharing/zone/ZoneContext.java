@@ -51,9 +51,9 @@ public record ZoneContext(
         return signer.nodeId();
     }
 
-    /** Since 1970. */
+    /** Returns the time of day without an unconfirmed jump backwards, under which a new share would already have expired for its readers. */
     public long nowMillis() {
-        return wallClock.getAsLong();
+        return clock.read().latestMillis();
     }
 
     /** For decisions to delete or renew; see {@link ClockCheck}. */
@@ -61,9 +61,11 @@ public record ZoneContext(
         return clock.confirmedMillis();
     }
 
-    /** Whether a stored head was dated by a clock that has since been set back. */
+    /** Whether a stored head was dated by a clock that has since been set back, or that had not been set. */
     public boolean isMisdated(ZoneHead head) {
-        return head.isPostdated(nowMillis()) && clock.isConfirmed();
+        long nowMillis = nowMillis();
+        boolean wasUnset = ClockCheck.isUnset(head.signedAtMillis()) && !ClockCheck.isUnset(nowMillis);
+        return (wasUnset || head.isPostdated(nowMillis)) && clock.isConfirmed();
     }
 
     /** For durations. */

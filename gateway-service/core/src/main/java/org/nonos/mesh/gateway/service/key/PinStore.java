@@ -2,7 +2,6 @@ package org.nonos.mesh.gateway.service.key;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.nonos.mesh.gateway.identity.PinTable;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.kit.store.CopiedFile;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -22,21 +22,21 @@ public final class PinStore implements AutoCloseable {
     private static final long DELAY_MILLIS = 1_000;
     private static final long RETRY_MILLIS = 60_000;
 
-    private final Path file;
+    private final CopiedFile stored;
     private final PinTable table;
     private final AtomicBoolean unsaved = new AtomicBoolean();
     private boolean closed;
 
     /** @throws OperatorError when the file cannot be read */
     public PinStore(Path folder) {
-        this.file = folder.resolve("pins");
-        this.table = new PinTable(read(file), () -> saveAfter(DELAY_MILLIS));
+        this.stored = new CopiedFile(folder.resolve("pins"));
+        this.table = new PinTable(read(stored), () -> saveAfter(DELAY_MILLIS));
     }
 
-    private static List<PinTable.Pin> read(Path file) {
+    private static List<PinTable.Pin> read(CopiedFile stored) {
+        Path file = stored.file();
         try {
-            return switch (PinTable.parse(
-                    Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "")) {
+            return switch (PinTable.parse(new String(stored.read().orElse(new byte[0]), StandardCharsets.ISO_8859_1))) {
                 case Decoded.Ok<List<PinTable.Pin>>(var pins) -> pins;
                 case Decoded.Refused<List<PinTable.Pin>> refused ->
                     throw new OperatorError(
@@ -67,7 +67,7 @@ public final class PinStore implements AutoCloseable {
             return;
         }
         try {
-            DataFolder.replacePrivateFile(file, table.text().getBytes(StandardCharsets.US_ASCII));
+            stored.write(table.text().getBytes(StandardCharsets.US_ASCII));
         } catch (StoreException e) {
             LOG.warn("a restart would lose the latest changes to pinned keys: {}", e.getMessage());
             saveAfter(RETRY_MILLIS);

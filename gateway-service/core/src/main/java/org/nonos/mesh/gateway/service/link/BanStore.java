@@ -3,14 +3,15 @@ package org.nonos.mesh.gateway.service.link;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.kit.store.CopiedFile;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
@@ -21,7 +22,7 @@ public final class BanStore {
     /** As many as an operator may ban. */
     public static final int MOST = 4_096;
 
-    private final Path file;
+    private final CopiedFile stored;
     private final Links links;
     private final Consumer<Set<NodeId>> layers;
     private volatile Set<NodeId> banned = new TreeSet<>();
@@ -32,15 +33,15 @@ public final class BanStore {
      */
     public BanStore(Path folder, Links links, Consumer<Set<NodeId>> layers) {
         this.layers = layers;
-        this.file = folder.resolve("bans");
+        Path file = folder.resolve("bans");
+        this.stored = new CopiedFile(file);
         this.links = links;
         try {
-            String text = Files.exists(file)
-                    ? SavedText.decode(Files.readAllBytes(file)).asOptional().orElseThrow(this::damaged)
-                    : "";
-            text.lines()
-                    .filter(line -> !line.isBlank())
-                    .forEach(line -> banned.add(NodeId.parse(line).asOptional().orElseThrow(this::damaged)));
+            byte[] content =
+                    stored.read(it -> it.length > 0 && parse(it).isPresent()).orElse(new byte[0]);
+            banned.addAll(parse(content)
+                    .orElseThrow(() -> new OperatorError(
+                            "bans-damaged", file + " must hold one onion address per line; fix or delete it")));
         } catch (IOException e) {
             throw DataFolder.unusable(file + " cannot be read", e, file);
         }
@@ -48,8 +49,15 @@ public final class BanStore {
         layers.accept(banned);
     }
 
-    private OperatorError damaged() {
-        return new OperatorError("bans-damaged", file + " must hold one onion address per line; fix or delete it");
+    /** An address has a checksum, so damage shows as a line that is no address. */
+    private static Optional<List<NodeId>> parse(byte[] content) {
+        return SavedText.decode(content).asOptional().flatMap(text -> {
+            List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
+            return Optional.of(lines.stream()
+                            .flatMap(line -> NodeId.parse(line).asOptional().stream())
+                            .toList())
+                    .filter(nodes -> nodes.size() == lines.size());
+        });
     }
 
     /** Returns them in the order of their ids, without waiting for the disk. */
@@ -78,12 +86,10 @@ public final class BanStore {
     }
 
     private void keep(Set<NodeId> next) {
-        DataFolder.replacePrivateFile(
-                file,
-                next.stream()
-                        .map(peer -> peer.onionAddress().text() + "\n")
-                        .collect(Collectors.joining())
-                        .getBytes(UTF_8));
+        stored.write(next.stream()
+                .map(peer -> peer.onionAddress().text() + "\n")
+                .collect(Collectors.joining())
+                .getBytes(UTF_8));
         banned = next;
         links.admission().bannedByOperator(next);
         layers.accept(next);

@@ -1,5 +1,7 @@
 package org.nonos.mesh.apps.sharing.service.zone;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.apps.sharing.service.zone.disk.ZoneDisk;
 import org.nonos.mesh.apps.sharing.zone.ZoneEvent;
 import org.nonos.mesh.apps.sharing.zone.node.NodeRoles;
@@ -87,15 +89,18 @@ record ZoneFindings(NodeRoles roles, LabelledCapsules capsules, ZoneDisk disk, Z
                         "The table of other people's share records is full, so this node has refused a new"
                                 + " record within the last hour.",
                         "Raise mesh.gateway.zones.max-heads. Each record takes 20 kB of disk space."));
+        String folders = Stream.of(disk.keys(), disk.records())
+                .flatMap(it -> it.damagedFolders().stream())
+                .map(String::valueOf)
+                .collect(Collectors.joining(", "));
         findings.when(
-                metrics.isRecent(ZoneEvent.CHUNK_DAMAGED)
-                        || disk.keys().hasDamage()
-                        || disk.records().hasDamage(),
+                metrics.isRecent(ZoneEvent.CHUNK_DAMAGED) || !folders.isEmpty(),
                 Finding.warning(
                         "GATEWAY-ZONE-DAMAGED",
                         "A stored file of a zone is damaged. The node fetches mirrored content again"
-                                + " automatically, but it cannot repair keys or names.",
-                        "Check the disk. If a zone or a name is missing, restore gateway/zone-keys from a backup."));
+                                + " automatically, but it cannot repair keys or names."
+                                + (folders.isEmpty() ? "" : " Records are unreadable in " + folders + "."),
+                        "Check the disk. If a zone, a name or an entry of the deny list is missing, restore gateway/zone-keys from a backup."));
     }
 
     private void refreshLabels(Findings findings, StatusTable owned) {

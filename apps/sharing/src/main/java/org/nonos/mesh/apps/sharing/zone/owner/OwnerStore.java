@@ -95,6 +95,11 @@ public final class OwnerStore {
         return table.get(zone);
     }
 
+    /** Returns whether the zone has a row that cannot be read. Its keys and packs stay, because a backup may bring the row back. */
+    boolean isDamaged(Bytes32 zone) {
+        return table.keys().contains(zone) && find(zone).isEmpty();
+    }
+
     /** Returns the zones including new ones that are still staged. */
     public Set<Bytes32> listed() {
         Set<Bytes32> all = new HashSet<>(staged.zones());
@@ -369,13 +374,14 @@ public final class OwnerStore {
 
     /** What this node wrote stays even when it is overtaken, so that a rotation can bring it back. */
     synchronized void deleteUnused(Bytes32 zone) {
-        if (writing.containsKey(zone) || staged.of(zone).isPresent()) {
+        if (writing.containsKey(zone) || staged.of(zone).isPresent() || isDamaged(zone)) {
             return;
         }
         long now = context.confirmedMillis();
         Set<Bytes32> used = new HashSet<>();
         table.get(zone)
-                .filter(it -> !it.name().isEmpty() || now < it.head().expiresAtMillis())
+                .filter(it ->
+                        !it.name().isEmpty() || now < it.head().expiresAtMillis() || context.isMisdated(it.head()))
                 .ifPresent(it -> {
                     used.addAll(it.servedPacks(now));
                     used.addAll(it.written().packs());

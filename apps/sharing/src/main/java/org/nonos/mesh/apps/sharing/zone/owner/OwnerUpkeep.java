@@ -206,7 +206,7 @@ public final class OwnerUpkeep {
                 () -> store.latest(zone).map(owned -> new OwnerVisit(parts, statuses, scrubber, recheck, owned)));
         boolean clockWasConfirmed = context.clock().isConfirmed();
         return switch (visit.map(OwnerVisit::run).orElseGet(OwnerEffect.Forget::new)) {
-            case OwnerEffect.Forget _ -> forget(zone);
+            case OwnerEffect.Forget _ -> store.isDamaged(zone) ? Schedule.NEVER : forget(zone);
             case OwnerEffect.Finish end -> {
                 if (store.find(zone).flatMap(parts.settled()::find).isPresent()) {
                     parts.network().release(parts.tickets().isolationOf(zone));

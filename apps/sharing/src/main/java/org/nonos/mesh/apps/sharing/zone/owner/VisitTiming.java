@@ -43,6 +43,7 @@ record VisitTiming(ZoneFacts facts) {
     /** Returns whether this is a plain share that has expired, and so needs no upkeep. */
     boolean hasEnded() {
         return facts.zone().name().isEmpty()
+                && !facts.misdated()
                 && facts.confirmedMillis() >= facts.head().expiresAtMillis();
     }
 

@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -270,6 +271,43 @@ class MistakesTest extends WithMesh {
         owner.clockAheadMillis = 0;
         mesh.advance(3, Intervals.MINUTE);
         assertThat(reader.get(link)).isEqualTo(SECOND);
+    }
+
+    @Test
+    void aShareThatIsMadeAfterTheClockHasJumpedBackGetsItsWholeLifetime() {
+        owner.clockAheadMillis = -200 * Intervals.DAY;
+        String plain = owner.share("", SECOND);
+        owner.clockAheadMillis = 0;
+        mesh.advance(3, Intervals.MINUTE);
+        assertThat(reader.get(plain)).isEqualTo(SECOND);
+    }
+
+    @Test
+    void aShareFromBeforeTheClockWasSetIsDatedAgain() {
+        owner.online = false;
+        owner.clockAheadMillis = Intervals.DAY - mesh.nowMillis();
+        owner.restart();
+        String plain = owner.share("", SECOND);
+        owner.clockAheadMillis = 0;
+        owner.online = true;
+        mesh.advance(12, 10 * Intervals.MINUTE);
+        assertThat(reader.get(plain)).isEqualTo(SECOND);
+    }
+
+    @Test
+    void aZoneWhoseRowAndCopyAreDamagedKeepsItsKeyAndFilesForARestoredRow() throws IOException {
+        String zone = owner.owned(link).hash().hex();
+        Path row = owner.folder().resolve("zone-keys/owned/" + zone);
+        byte[] intact = Files.readAllBytes(row);
+        Files.write(row, new byte[0]);
+        Files.write(owner.folder().resolve("zone-keys/copies/owned/" + zone), new byte[0]);
+        owner.restart();
+        mesh.advance(3, Intervals.MINUTE);
+
+        Files.write(row, intact);
+        owner.restart();
+        assertThat(owner.roles.owned().hasRoot(owner.owned(link).hash())).isTrue();
+        assertThat(owner.storage.ownPacks().hasAll(owner.owned(link).head())).isTrue();
     }
 
     @Test

@@ -134,6 +134,7 @@ class NamesTest extends WithMesh {
         RootKey root = owner.roles.owned().root(stolen.hash());
         owner.roles.owned().forgetRoot(stolen.hash());
         assertThat(owner.folder().resolve("zone-keys/roots")).isEmptyDirectory();
+        assertThat(owner.folder().resolve("zone-keys/copies/roots")).isEmptyDirectory();
         ZoneHead hostile = WorkingKey.decode(stolen.keyBytes())
                 .then(key -> key.withdraw(stolen.head(), mesh.nowMillis(), mesh.random))
                 .asOptional()

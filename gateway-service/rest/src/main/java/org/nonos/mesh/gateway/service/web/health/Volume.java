@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.nonos.mesh.admin.node.DiskJson;
 import org.nonos.mesh.kit.health.Finding;
+import org.nonos.mesh.kit.store.DiskBudget;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.local.shared.DiskUsage;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -38,7 +39,7 @@ record Volume(List<Layer> layers, DiskUsage usage) {
     }
 
     private long reserveBytes() {
-        return layers.contains(Layer.GATEWAY) ? DiskRoom.ZONE_RESERVE_BYTES : MIN_FREE_BYTES;
+        return layers.contains(Layer.GATEWAY) ? DiskBudget.zoneReserveBytes(usage.getSizeBytes()) : MIN_FREE_BYTES;
     }
 
     private List<String> names() {

@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,8 +21,11 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
 import org.nonos.mesh.apps.sharing.zone.store.RowTable;
+import org.nonos.mesh.kit.store.CopiedFile;
 import org.nonos.mesh.kit.store.DataFolder;
+import org.nonos.mesh.kit.store.SpareFile;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.kit.store.StoreTrouble;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -41,12 +46,26 @@ public final class FileTables implements RowTable.Source {
     private static final String CONCEALED = ".row";
     private static final Pattern CONCEALED_NAME = Pattern.compile("([0-9a-f]{64})" + Pattern.quote(CONCEALED));
 
+    private static final String COPIES = "copies";
+
     private final Path root;
+    private final boolean irreplaceable;
     private final SecretKeySpec secret;
     private final SecureRandom random;
     private final Set<Path> damaged = ConcurrentHashMap.newKeySet();
 
+    /** Opens tables whose rows peers can supply again. */
     public FileTables(Path root, byte[] secret, SecureRandom random) {
+        this(root, secret, random, false);
+    }
+
+    /** Opens tables of keys and decisions in a folder of a layer. Each row gets a second copy, and may use the layer's spare room. */
+    public static FileTables irreplaceable(Path root, byte[] secret, SecureRandom random) {
+        return new FileTables(root, secret, random, true);
+    }
+
+    private FileTables(Path root, byte[] secret, SecureRandom random, boolean irreplaceable) {
+        this.irreplaceable = irreplaceable;
         this.root = root;
         this.secret = new SecretKeySpec(secret, 0, KEY_BYTES, "AES");
         this.random = random;
@@ -67,9 +86,13 @@ public final class FileTables implements RowTable.Source {
         return new NameCipher(secret.getEncoded(), table).conceal(key) + CONCEALED;
     }
 
-    /** Whether a row could not be decrypted. It counts as missing, and its file stays. */
-    public boolean hasDamage() {
-        return !damaged.isEmpty();
+    /** Returns the folders of the rows that could not be decrypted. Such a row counts as missing, and its file stays. */
+    public List<Path> damagedFolders() {
+        return damaged.stream()
+                .map(file -> Objects.requireNonNull(file.getParent()))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private final class FileTable<V> implements RowTable<V> {
@@ -104,19 +127,55 @@ public final class FileTables implements RowTable.Source {
 
         private Optional<V> read(Bytes32 key) {
             Path file = folder.resolve(fileOf(key));
+            Optional<byte[]> stored;
             try {
-                byte[] stored = Files.readAllBytes(file);
-                if (stored.length < HEADER_BYTES + TAG_BYTES || stored[0] != FORMAT) {
-                    throw new GeneralSecurityException("not a row");
-                }
-                byte[] plain = cipher(Cipher.DECRYPT_MODE, stored, key)
-                        .doFinal(stored, HEADER_BYTES, stored.length - HEADER_BYTES);
-                return Optional.of(format.reader().apply(new ByteReader(plain)));
-            } catch (GeneralSecurityException | NoSuchFileException e) {
-                damaged.add(file);
-                return Optional.empty();
+                stored = irreplaceable
+                        ? copied(key).read(it -> decrypt(it, key).isPresent())
+                        : Optional.of(Files.readAllBytes(file));
+            } catch (NoSuchFileException _) {
+                stored = Optional.empty();
             } catch (IOException e) {
                 throw folder.failure(e);
+            }
+            Optional<byte[]> plain = stored.flatMap(it -> decrypt(it, key));
+            if (plain.isEmpty()) {
+                damaged.add(file);
+            }
+            return plain.map(ByteReader::new).map(format.reader());
+        }
+
+        private Optional<byte[]> decrypt(byte[] stored, Bytes32 key) {
+            try {
+                return stored.length < HEADER_BYTES + TAG_BYTES || stored[0] != FORMAT
+                        ? Optional.empty()
+                        : Optional.of(cipher(Cipher.DECRYPT_MODE, stored, key)
+                                .doFinal(stored, HEADER_BYTES, stored.length - HEADER_BYTES));
+            } catch (GeneralSecurityException _) {
+                return Optional.empty();
+            }
+        }
+
+        private CopiedFile copied(Bytes32 key) {
+            return new CopiedFile(
+                    folder.resolve(fileOf(key)),
+                    root.resolve(COPIES).resolve(name).resolve(fileOf(key)));
+        }
+
+        private void write(Bytes32 key, byte[] stored) {
+            if (!irreplaceable) {
+                DataFolder.replacePrivateFile(folder.resolve(fileOf(key)), stored);
+                return;
+            }
+            try {
+                copied(key).write(stored);
+            } catch (StoreException e) {
+                // A withdrawal replaces its zone's row, and must work on a full disk.
+                if (e.trouble() != StoreTrouble.FULL
+                        || !keys.contains(key)
+                        || !new SpareFile(Objects.requireNonNull(root.getParent())).giveUp()) {
+                    throw e;
+                }
+                write(key, stored);
             }
         }
 
@@ -129,8 +188,8 @@ public final class FileTables implements RowTable.Source {
             header[0] = FORMAT;
             try {
                 folder.create();
-                DataFolder.replacePrivateFile(
-                        folder.resolve(fileOf(key)),
+                write(
+                        key,
                         new ByteWriter()
                                 .bytes(header)
                                 .bytes(cipher(Cipher.ENCRYPT_MODE, header, key).doFinal(plain.toArray()))
@@ -157,11 +216,12 @@ public final class FileTables implements RowTable.Source {
         @Override
         public synchronized void remove(Bytes32 key) {
             if (keys.contains(key)) {
-                folder.delete(fileOf(key));
-                keys.remove(key);
-                cached.remove(key);
-                damaged.remove(folder.resolve(fileOf(key)));
                 try {
+                    copied(key).deleteCopy();
+                    folder.delete(fileOf(key));
+                    keys.remove(key);
+                    cached.remove(key);
+                    damaged.remove(folder.resolve(fileOf(key)));
                     DataFolder.syncFolder(folder.path());
                 } catch (IOException e) {
                     throw folder.failure(e);

@@ -18,6 +18,8 @@ public record ZoneDisk(
     public static final String KEYS = "zone-keys";
     public static final String CACHE = "zone-cache";
 
+    private static final String TABLE_SECRET = "zone-tables";
+
     public static final BackupRules BACKUP_RULES = new BackupRules(Set.of(KEYS), Set.of(CACHE));
 
     public static ZoneDisk open(
@@ -31,7 +33,7 @@ public record ZoneDisk(
         PackQuota quota = new PackQuota(quotaBytes);
         return new ZoneDisk(
                 keyTables(folder, identity, random),
-                tables(zones, identity, random),
+                new FileTables(zones, identity.deriveSecret(TABLE_SECRET), random),
                 new FilePackStore(zones.resolve("own-packs"), quota, damageSeen),
                 new FilePackStore(zones.resolve("mirrored-packs"), quota, damageSeen),
                 new FileChunkCache(folder.resolve(CACHE), identity.deriveSecret("zone-cache"), cacheBytes),
@@ -40,11 +42,7 @@ public record ZoneDisk(
 
     /** Opens only the tables that an identity export holds. */
     public static FileTables keyTables(Path folder, IdentityKey identity, SecureRandom random) {
-        return tables(folder.resolve(KEYS), identity, random);
-    }
-
-    private static FileTables tables(Path root, IdentityKey identity, SecureRandom random) {
-        return new FileTables(root, identity.deriveSecret("zone-tables"), random);
+        return FileTables.irreplaceable(folder.resolve(KEYS), identity.deriveSecret(TABLE_SECRET), random);
     }
 
     public ZoneStorage storage() {

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.kit.store.DataFolder;
+import org.nonos.mesh.kit.store.DiskBudget;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.kit.store.StoreTrouble;
 import org.nonos.mesh.platform.file.DurableFiles;
@@ -65,7 +66,7 @@ record ZoneFolder(Path path) {
     }
 
     long freeBytes() {
-        return Math.max(0, DiskRoom.freeBytes(path).orElse(Long.MAX_VALUE) - DiskRoom.ZONE_RESERVE_BYTES);
+        return DiskRoom.freeBytes(path, DiskBudget::zoneReserveBytes).orElse(Long.MAX_VALUE);
     }
 
     /** Without the cause, whose message names a zone's file. */

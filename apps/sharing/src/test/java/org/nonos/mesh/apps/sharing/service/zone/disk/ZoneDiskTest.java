@@ -40,7 +40,7 @@ class ZoneDiskTest {
         Path moved = Files.copy(folder.resolve("t/" + A.hex()), folder.resolve("t/" + B.hex()));
         assertThat(Files.readString(moved, StandardCharsets.ISO_8859_1)).doesNotContain("marker");
         assertThat(tables.open("t", TEXT).values()).containsExactly("the marker");
-        assertThat(tables.hasDamage()).isTrue();
+        assertThat(tables.damagedFolders()).containsExactly(folder.resolve("t"));
     }
 
     @Test
@@ -122,6 +122,6 @@ class ZoneDiskTest {
         assertThat(tables.openConcealed("t", TEXT).get(A)).contains("old");
         tables.openConcealed("t", TEXT).remove(A);
         assertThat(tables.openConcealed("t", TEXT).keys()).containsExactly(B);
-        assertThat(tables.hasDamage()).isFalse();
+        assertThat(tables.damagedFolders()).isEmpty();
     }
 }
