@@ -59,7 +59,8 @@ public class StoreFaultsTest {
         FLIPPED_BIT,
         FLIPPED_BIT_IN_A_PAGE_HEADER,
         ZEROED_PAGES,
-        CUT_FILE
+        CUT_FILE,
+        EMPTIED_FILE
     }
 
     private Device device;
@@ -238,6 +239,7 @@ public class StoreFaultsTest {
                 }
             }
             case CUT_FILE -> FileDamage.cut(file, 1 + Math.min(position, random.nextInt(20_000)));
+            case EMPTIED_FILE -> FileDamage.cut(file, bytes);
             case FULL_DISK, CLOCK_JUMP, CLOCK_IN_1970 -> throw new IllegalArgumentException(fault + " damages no file");
         }
     }

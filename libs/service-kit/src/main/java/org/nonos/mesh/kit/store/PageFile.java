@@ -56,13 +56,13 @@ final class PageFile implements Closeable {
     }
 
     /**
-     * Returns whether the file is empty, or has a first page with the header fields that are the same in all stores. SQLite takes other values
+     * Returns whether the file does not exist, or has a first page with the header fields that are the same in all stores. SQLite takes other values
      * for a read-only file or a newer format, and does not call them damage.
      */
     static boolean hasSoundHeader(Path file) {
         long length = file.toFile().length();
         if (length < PAGE_BYTES) {
-            return length == 0;
+            return Files.notExists(file);
         }
         try (InputStream in = Files.newInputStream(file)) {
             ByteBuffer header = ByteBuffer.wrap(in.readNBytes(HEADER_BYTES));

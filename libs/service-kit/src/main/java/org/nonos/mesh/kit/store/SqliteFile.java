@@ -64,6 +64,7 @@ final class SqliteFile implements AutoCloseable {
 
     static SqliteFile open(Path file) throws SQLException {
         SqliteLibrary.load();
+        boolean isNew = Files.notExists(file);
         Properties driver = new Properties();
         // Otherwise a query follows each insertion.
         driver.setProperty("jdbc.get_generated_keys", "false");
@@ -81,6 +82,10 @@ final class SqliteFile implements AutoCloseable {
             return opened;
         } catch (SQLException e) {
             opened.closeQuietly();
+            if (isNew) {
+                // A full disk leaves an empty file, which the next attempt would take for a damaged one.
+                boolean _ = file.toFile().delete();
+            }
             throw e;
         }
     }

@@ -173,7 +173,7 @@ public final class AdminToken {
             return Optional.empty();
         }
         String text = SecretText.generate(random);
-        replace(folder.resolve(kind.file), text);
+        DataFolder.replacePrivateFile(folder.resolve(kind.file), text.getBytes(StandardCharsets.US_ASCII));
         adopt(kind, text);
         return Optional.of(text);
     }
