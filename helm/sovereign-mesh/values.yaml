@@ -140,7 +140,7 @@ persistence:
   accessModes: [ReadWriteOnce]
   annotations: {}
 
-# Scratch space of each container (native libraries are unpacked there).
+# All containers of a pod share this scratch space, and unpack native libraries there. The kubelet evicts a pod that exceeds it.
 tmpSize: 128Mi
 
 # The admin API and web page of the first node, for clients inside the cluster.

@@ -119,8 +119,7 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
                         confirmed ? clocks.wallMillis() : seen.confirmedAtMillis(),
                         seen.companionAfter(sighting)),
                 sighting.capsule(),
-                () -> clocks.latestMillis()
-                        + (isReturn(sighting) ? 0 : policy.delay().drawMillis(random)));
+                () -> dueAtMillis(isReturn(sighting) ? 0 : policy.delay().drawMillis(random), clocks));
         if (verdict != Verdict.ACTIVE && !state.seen().companion().equals(seen.companion())) {
             // The new approvals may be those that a suspended release lacks.
             ofRunning.hurry();
@@ -134,6 +133,11 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
         }
         lookupProblem = Optional.empty();
         freshUntilMillis = clocks.steadyMillis() + FRESH_MILLIS;
+    }
+
+    /** A release without a delay is due at once, even while a jump of the clock is in doubt, as it is after a laptop's sleep. */
+    private static long dueAtMillis(long delayMillis, Clocks clocks) {
+        return delayMillis == 0 ? clocks.earliestMillis() : clocks.latestMillis() + delayMillis;
     }
 
     /** The previous release has outlasted its delay once, and an undo is urgent. A new key may mean that a thief has published that release. */

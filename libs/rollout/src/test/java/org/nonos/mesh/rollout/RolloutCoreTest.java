@@ -219,6 +219,15 @@ class RolloutCoreTest extends WithFollower {
     }
 
     @Test
+    void aFollowerWithoutADelayDoesNotWaitForItsClockToBeConfirmed() {
+        start(0);
+        release(1, 0);
+        aheadMillis = 8 * HOUR;
+        release(2, 0);
+        assertThat(taken).containsExactly(1, 2);
+    }
+
+    @Test
     void aNewerReleaseEndsTheFetchOfAFollowerThatDoesNotLag() {
         start(0);
         release(1, 0);
