@@ -11,7 +11,6 @@ import org.nonos.mesh.discovery.DiscoveryLimits;
 import org.nonos.mesh.discovery.DiscoveryMemory;
 import org.nonos.mesh.discovery.DiscoverySettings;
 import org.nonos.mesh.discovery.ExchangeMessage;
-import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
@@ -85,8 +84,11 @@ final class DiscoveryUser extends CoreUser<DiscoveryInput, DiscoveryEffect> {
         String address = "11." + peers % PEERS + ".0.1:40512";
         tell(new DiscoveryInput.LinkUp(peer, address, false, List.of(address)));
         if (device.isOnTime()) {
-            NodeFacts facts = SampleRecords.nodeFacts(peer).realmTag(NodeFacts.tagOf(Device.REALM)).build();
-            byte[] record = NodeRecord.sign(facts, new Stamp(peers, device.trueMillis(), 7_200), null, key).encode();
+            NodeFacts facts = SampleRecords.nodeFacts(peer)
+                    .realmTag(NodeFacts.tagOf(Device.REALM))
+                    .build();
+            byte[] record = NodeRecord.sign(facts, new Stamp(peers, device.trueMillis(), 7_200), null, key)
+                    .encode();
             ExchangeMessage records = new ExchangeMessage.Records(List.of(new ExchangeMessage.Item(record, List.of())));
             tell(new DiscoveryInput.FrameIn(peer, ExchangeMessage.RECORDS, records.encode()));
             acknowledge("peer " + peer, "");

@@ -209,7 +209,9 @@ final class EventsUser extends CoreUser<EventInput, EventEffect> {
         List<String> here =
                 texts(read(journal, store)).stream().map(EventsUser::nameOf).toList();
         assertThat(ofPeer).as("the peer's events").isSorted().doesNotHaveDuplicates();
-        assertThat(ofPeer.stream().filter(it -> !here.contains(it))).as("the events that the peer has not supplied again").isEmpty();
+        assertThat(ofPeer.stream().filter(it -> !here.contains(it)))
+                .as("the events that the peer has not supplied again")
+                .isEmpty();
         if (!everDamaged) {
             assertThat(here).isEqualTo(ofPeer);
         }

@@ -45,7 +45,8 @@ public final class RunningReports {
             return;
         }
         for (Running leased : table.all().stream().filter(Running::hasLease).toList()) {
-            long endMillis = Math.max(1, Math.min(leased.expiresAtMillis() + jumpMillis, now.wallMillis() + MAX_LEASE_MILLIS));
+            long endMillis =
+                    Math.max(1, Math.min(leased.expiresAtMillis() + jumpMillis, now.wallMillis() + MAX_LEASE_MILLIS));
             if (endMillis != leased.expiresAtMillis()) {
                 List<Write> writes = new ArrayList<>();
                 table.add(leased.leasedUntil(endMillis), writes);
