@@ -72,7 +72,9 @@ final class Lasting {
         try (Stream<Path> all = Files.walk(keys)) {
             for (Path file :
                     all.filter(Files::isRegularFile).map(keys::relativize).toList()) {
-                if (!LEARNING_TABLES.contains(file.getName(0).toString())) {
+                // A row's second copy lies in a folder of the same name as its table.
+                if (!LEARNING_TABLES.contains(
+                        file.getName(file.getNameCount() - 2).toString())) {
                     found.put(file, ByteBuffer.wrap(Files.readAllBytes(keys.resolve(file))));
                 }
             }

@@ -63,6 +63,8 @@ class HeadCheckTest {
         device.clockAheadMillis = -Intervals.HOUR;
         assertThat(admit(file, true)).isEqualTo(head(file));
         device.clockAheadMillis = -2 * Intervals.DAY;
+        assertThat(admit(file, true)).as("a running node doubts the jump").isEqualTo(head(file));
+        device.restart();
         assertThatThrownBy(() -> admit(file, true)).hasMessageContaining("clock");
     }
 
