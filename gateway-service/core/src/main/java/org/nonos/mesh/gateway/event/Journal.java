@@ -88,7 +88,7 @@ public final class Journal {
         });
         if (totals.isEmpty()) {
             // Damage may have taken only the totals, and the ids of the other rows can be ahead of the clock.
-            for (String table : List.of(ACTIVITY, BatchRows.CONTENT)) {
+            for (String table : List.of(ACTIVITY, BatchRows.CONTENT, BatchRows.INDEX)) {
                 forEachRow(rows, table, row -> lastId = Math.max(lastId, idOf(row.key())));
             }
         }

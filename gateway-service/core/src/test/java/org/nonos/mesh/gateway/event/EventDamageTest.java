@@ -83,6 +83,21 @@ class EventDamageTest {
     }
 
     @Test
+    void theLastRunsOnlyBatchIsFetchedAgainIfTheTotalsAreLostToo() {
+        node.restart();
+        node.restart();
+        mesh.link(node, peer);
+        node.send("orders", "d");
+        lose(BatchRows.CONTENT, 3);
+        lose("totals", 0);
+        node.restart();
+        node.tell(DAMAGE);
+        mesh.link(node, peer);
+
+        assertThat(node.texts()).containsExactly("gap", "a", "b", "c", "d");
+    }
+
+    @Test
     void aReaderOfARunWhoseCommitsAreAllLostGetsAGapAndThenTheNewEvents() {
         List<String> tables = List.of("totals", "losses", "feeds", BatchRows.INDEX, BatchRows.CONTENT);
         List<Write> beforeTheRun = node.disk.rows(tables);
