@@ -260,7 +260,7 @@ services:
       - state:/data/state
 
   caddy:
-    image: caddy:2.11.2
+    image: caddy:2.11.9
     profiles: [web]
     restart: unless-stopped
     read_only: true
@@ -282,7 +282,7 @@ services:
 
   prometheus:
     # A release with long-term support.
-    image: prom/prometheus:v3.13.5
+    image: prom/prometheus:v3.13.7
     profiles: [observability]
     depends_on: *after-files
     restart: unless-stopped

@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.2.0</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
 
@@ -76,12 +76,11 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <jgit.version>7.8.1.202611041320-r</jgit.version>
     <endive.version>1.1.0</endive.version>
-    <!-- These three are newer than the versions that Spring Boot names. -->
-    <netty.version>4.2.21.Final</netty.version>
+    <!-- These three are at least as new as the versions that Spring Boot names. -->
+    <jackson-bom.version>3.1.10</jackson-bom.version>
     <grpc-java.version>1.85.1</grpc-java.version>
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
-    <!-- SECURITY.md says why Javet is older than its newest release. -->
-    <javet.version>5.0.6</javet.version>
+    <javet.version>6.0.5</javet.version>
     <graalvm.version>25.0.2</graalvm.version>
     <guava.version>33.8.0-jre</guava.version>
     <directory-watcher.version>0.19.1</directory-watcher.version>

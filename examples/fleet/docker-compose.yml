@@ -99,7 +99,7 @@ services:
     volumes: ["tokyo:/var/lib/nonos-mesh", "setup:/setup:ro", "key:/key:ro"]
 
   prometheus:
-    image: prom/prometheus:v3.13.5
+    image: prom/prometheus:v3.13.7
     depends_on:
       setup: {condition: service_completed_successfully}
     command: [--config.file=/setup/prometheus.yml, --storage.tsdb.path=/prometheus]
