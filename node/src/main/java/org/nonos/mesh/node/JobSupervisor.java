@@ -113,9 +113,11 @@ final class JobSupervisor implements AutoCloseable {
         }
     }
 
+    /** The jobs' process ends after its running hooks, and systemd would kill both as soon as the node has gone. */
     @Override
     public synchronized void close() {
         closed = true;
         process.ifPresent(Processes::terminate);
+        process.ifPresent(it -> it.onExit().join());
     }
 }

@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -22,8 +25,8 @@ import org.nonos.mesh.platform.file.UnixGroups;
 import org.nonos.mesh.platform.file.UnixModes;
 
 /**
- * Installs each release in a new folder, and then points a {@link ReleaseLink} at that folder. Only an application's data in the installed release
- * keeps the next one out. A release with the same files as the installed one keeps its folder, so that nothing has to be restarted.
+ * Installs each release in a new folder, and then points a {@link ReleaseLink} at that folder. The application's files are carried along by the
+ * {@link Handover}. A release with the same files as the installed one keeps its folder, so that nothing has to be restarted.
  */
 public final class AtomicFolder implements ReleaseFiles {
     /** @param path is the release's new folder, or nothing if the installed folder has the same files */
@@ -36,9 +39,11 @@ public final class AtomicFolder implements ReleaseFiles {
     private final OldReleases old;
     private final ReleaseRepair repair;
     private final Terms terms;
+    private final Handover handover;
     private final DataWatch data;
     private final Consumer<String> notes;
     private Optional<Staged> staged = Optional.empty();
+    private Set<String> changed = Set.of();
 
     /** The output path held this release before the last switch. It is present until {@link #tidy} has run. */
     private Optional<LocalTree> replaced = Optional.empty();
@@ -46,22 +51,31 @@ public final class AtomicFolder implements ReleaseFiles {
     /**
      * Says what the operator has asked of the folder.
      *
-     * @param ignored matches the files that are not data, and that a new release may therefore leave behind
+     * @param ignored is given a path and whether it is a folder, and matches those that are not carried to the next release
+     * @param guarded whether a proof is required, so that only persisted paths may reach the next release
      * @param checked whether a command runs in each release's folder before the switch
      * @param hasOptions whether the operator can give the options of {@code mesh follow}
      */
-    public record Terms(Predicate<String> ignored, PersistedPaths persisted, boolean checked, boolean hasOptions) {}
+    public record Terms(
+            BiPredicate<String, Boolean> ignored,
+            boolean guarded,
+            PersistedPaths persisted,
+            boolean checked,
+            boolean hasOptions) {}
 
     /** @param notes is given the sentences that the user should see */
-    public AtomicFolder(FollowedFolder folder, ReleaseFolder verifier, Terms terms, Consumer<String> notes) {
+    public AtomicFolder(FollowedFolder folder, ReleaseFolder verifier, Terms terms, Consumer<String> notes)
+            throws IOException {
         this.folder = folder;
         this.verifier = verifier;
         this.terms = terms;
         this.link = folder.link();
         this.staging = link.staging();
-        this.old = new OldReleases(link, folder.setAside(), terms.ignored(), notes);
-        this.repair = new ReleaseRepair(link, folder.setAside(), old);
-        this.data = new DataWatch(link, old, terms);
+        this.old = new OldReleases(link, folder.setAside(), notes);
+        this.repair = new ReleaseRepair(link, folder.setAside(), old, verifier);
+        this.handover = new Handover(link, old, terms);
+        folder.closeWith(handover);
+        this.data = new DataWatch(link, old, handover, terms);
         this.notes = notes;
     }
 
@@ -71,8 +85,20 @@ public final class AtomicFolder implements ReleaseFiles {
             return false;
         }
         linkData(installed());
-        data.look(installed());
-        return verifier.verify(thorough);
+        boolean whole = verifier.verify(thorough);
+        changed = verifier.changed();
+        data.look(installed(), changed);
+        return whole;
+    }
+
+    @Override
+    public void collect() throws IOException {
+        data.lookFurtherNextTime();
+        data.look(installed(), changed);
+    }
+
+    private SortedSet<String> collect(LocalTree replacedRelease) throws IOException {
+        return handover.collect(replacedRelease, installed());
     }
 
     /** Returns what the output path holds, under its real path. */
@@ -89,6 +115,9 @@ public final class AtomicFolder implements ReleaseFiles {
         }
         if (!terms.persisted().areLinkedIn(tree.root())) {
             createReleasesFolder();
+            if (tree.root().equals(installed().root())) {
+                terms.persisted().gatherIn(tree);
+            }
             terms.persisted()
                     .linkIntoUsed(
                             tree, old.recentOrUsed().stream().map(old::treeOf).toList());
@@ -102,19 +131,8 @@ public final class AtomicFolder implements ReleaseFiles {
     }
 
     @Override
-    public Optional<String> warning() {
+    public Optional<Warning> warning() {
         return data.warning();
-    }
-
-    @Override
-    public void requireNothingLeft(String contentId) throws IOException {
-        if (link.previous()
-                .filter(it -> ReleaseLink.nameOf(it).endsWith(contentId.substring(0, 8))
-                        && old.treeOf(it).listing().contentId().equals(contentId))
-                .isEmpty()) {
-            linkData(installed());
-            data.requireNothingLeft(installed());
-        }
     }
 
     @Override
@@ -219,7 +237,7 @@ public final class AtomicFolder implements ReleaseFiles {
     private void makeRoom() throws IOException {
         staging.reclaimWith(
                 bytes -> {
-                    old.free(bytes);
+                    old.free(bytes, this::collect);
                     return true;
                 },
                 FollowedFolder.RESERVE_BYTES);
@@ -241,11 +259,10 @@ public final class AtomicFolder implements ReleaseFiles {
         Optional<Path> digests = link.target().map(link::digestsOf);
         if (!expired.isEmpty() && digests.isPresent()) {
             KnownFiles known = KnownFiles.read(digests.get());
-            known.outlast(folder.tree(), () -> old.prune(expired));
+            known.outlast(folder.tree(), () -> old.prune(expired, this::collect));
             known.write(digests.get());
         }
-        data.lookFurtherNextTime();
-        data.look(installed());
+        collect();
     }
 
     /** Returns whether the installed folder differs from its release by missing or damaged files at most. */
@@ -269,7 +286,7 @@ public final class AtomicFolder implements ReleaseFiles {
         boolean hasRun = link.previous().equals(Optional.of(path));
         boolean intact = isIntact(path, hasRun);
         if (intact && !hasRun) {
-            repair.keepAdditions(path, old.filesOf(old.treeOf(path)).written(""));
+            repair.keepAdditions(path, old.filesOf(old.treeOf(path)).additions());
         }
         return intact;
     }
@@ -284,24 +301,32 @@ public final class AtomicFolder implements ReleaseFiles {
     }
 
     @Override
-    public FollowOutcome commit() throws IOException {
+    public FollowOutcome commit(boolean goesBack) throws IOException {
         Staged next = staged.orElseThrow();
         staged = Optional.empty();
         folder.requireAttached();
-        FollowOutcome outcome =
-                next.path().isPresent() ? switchTo(next.path().get(), next.listing()) : relabel(next.listing());
+        FollowOutcome outcome = next.path().isPresent()
+                ? switchTo(next.path().get(), next.listing(), goesBack)
+                : relabel(next.listing());
         staging.discard();
 
         folder.recover();
         if (next.path().isEmpty()) {
-            data.look(installed());
+            data.look(installed(), changed);
         }
         return outcome;
     }
 
-    private FollowOutcome switchTo(Path path, FileListing listing) throws IOException {
+    private FollowOutcome switchTo(Path path, FileListing listing, boolean goesBack) throws IOException {
         Map<String, String> before = filesOf(folder.tree().listing());
         Map<String, String> after = filesOf(listing);
+        boolean urgent = goesBack
+                || link.previous()
+                        .filter(it -> ReleaseLink.nameOf(it)
+                                        .endsWith(listing.contentId().substring(0, 8))
+                                && old.treeOf(it).listing().contentId().equals(listing.contentId()))
+                        .isPresent();
+        linkData(installed());
         LocalTree leaving = installed();
         if (link.previous().equals(Optional.of(path))) {
             linkData(old.treeOf(path));
@@ -310,14 +335,39 @@ public final class AtomicFolder implements ReleaseFiles {
         } else {
             terms.persisted().linkIntoNew(new LocalTree(path, staging, listing, new HashMap<>()));
         }
+        SortedSet<String> left = handover.carry(
+                leaving,
+                new LocalTree(path, staging, staging.listings.read(link.listingOf(path)), new HashMap<>()),
+                urgent ? CarryPlan.Occasion.RETURN : CarryPlan.Occasion.SWITCH,
+                names -> data.refuse(leaving, urgent ? new TreeSet<>() : refusing(leaving, names)));
         link.switchTo(path, folder::beginStep)
                 .ifPresent(aside -> notes.accept("the earlier " + folder.root() + " was moved to " + aside
                         + ", and stays there until you delete it"));
-        replaced = Optional.of(leaving);
+        arrived(leaving, path, left);
         int common = (int) after.keySet().stream().filter(before::containsKey).count();
         int equal = (int)
                 after.entrySet().stream().filter(before.entrySet()::contains).count();
         return outcome(after.size() - common, common - equal, before.size() - common);
+    }
+
+    /** Under a required proof, files stay behind and are reported. Only a database or a persisted path keeps the next release out. */
+    private SortedSet<String> refusing(LocalTree leaving, SortedSet<String> left) {
+        SortedSet<String> rest = new TreeSet<>();
+        for (String name : left) {
+            if (!terms.guarded()
+                    || terms.persisted().covers(name)
+                    || Databases.isManaged(leaving.root().resolve(name))) {
+                rest.add(name);
+            }
+        }
+        return rest;
+    }
+
+    private void arrived(LocalTree leaving, Path path, SortedSet<String> left) throws IOException {
+        replaced = Optional.of(leaving);
+        changed = Set.of();
+        handover.arrived(path);
+        data.switched(leaving.root(), left);
     }
 
     private static Map<String, String> filesOf(FileListing listing) {
@@ -366,9 +416,19 @@ public final class AtomicFolder implements ReleaseFiles {
                     previous.get() + " is not put back, because the required proof is not known to cover its files");
             return false;
         }
-        replaced = Optional.of(installed());
+        LocalTree leaving = installed();
+        SortedSet<String> left = new TreeSet<>();
+        try {
+            left = handover.carry(leaving, old.treeOf(previous.get()), CarryPlan.Occasion.RETURN, _ -> {});
+        } catch (IOException e) {
+            // The service is down, so a full disk must not prevent the rollback.
+            old.mark(leaving.root());
+            notes.accept("some of the application's files are still in " + leaving.root() + ": "
+                    + FileText.plain(FileText.sentence(e)));
+        }
         data.lookFurtherNextTime();
         link.restore(previous.get());
+        arrived(leaving, previous.get(), left);
         folder.recover();
         return true;
     }
@@ -383,12 +443,12 @@ public final class AtomicFolder implements ReleaseFiles {
             linkData(old.treeOf(path));
             LocalTree tree = old.treeOf(path);
             if (guarded) {
-                // No proof covers a log, and a log is no reason to leave the service down.
+                // No proof covers an added file, and such a file is no reason to leave the service down.
                 old.setAside(
                         tree,
                         old.filesOf(tree).written("").stream()
-                                .filter(it -> LocalFiles.isDiagnostic(it)
-                                        && !terms.ignored().test(it))
+                                .filter(it -> !tree.listing().entries().containsKey(it)
+                                        && !terms.ignored().test(it, false))
                                 .toList());
             }
             repair.renewTimes(tree, folder.tree().listing());
@@ -417,6 +477,7 @@ public final class AtomicFolder implements ReleaseFiles {
                 throw new IOException("the follow's present options give other files");
             }
             Files.deleteIfExists(link.digestsOf(path));
+            Files.deleteIfExists(link.carriedOf(path));
             staging.listings.write(earlier.withStamps(fresh.stamps()), link.listingOf(path));
             staging.endDownload();
             DurableFiles.commit(staging.content(), path);

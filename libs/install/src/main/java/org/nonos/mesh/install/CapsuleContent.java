@@ -40,7 +40,9 @@ public record CapsuleContent(String name, ArchiveBytes bytes, boolean outsideLin
         write(staging);
         makeReadable(staging.content());
         for (String written : staging.names()) {
-            makeReadable(staging.content().resolve(written));
+            if (!staging.isOwnerOnly(written)) {
+                makeReadable(staging.content().resolve(written));
+            }
         }
     }
 

@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Finds an application's data inside the folders of its releases, words the warning, and keeps out a release that would leave the data behind. */
+/** Has an application's files collected from the replaced releases, and words the warning about those that stay behind or differ from the release. */
 final class DataWatch {
 
     private static final int MAX_NAMED = 4;
@@ -22,17 +22,19 @@ final class DataWatch {
 
     private final ReleaseLink link;
     private final OldReleases old;
+    private final Handover handover;
     private final AtomicFolder.Terms terms;
-    private Optional<String> warning = Optional.empty();
+    private Optional<ReleaseFiles.Warning> warning = Optional.empty();
     private long olderDueAtMillis;
 
-    DataWatch(ReleaseLink link, OldReleases old, AtomicFolder.Terms terms) {
+    DataWatch(ReleaseLink link, OldReleases old, Handover handover, AtomicFolder.Terms terms) {
         this.link = link;
         this.old = old;
+        this.handover = handover;
         this.terms = terms;
     }
 
-    Optional<String> warning() {
+    Optional<ReleaseFiles.Warning> warning() {
         return warning;
     }
 
@@ -41,76 +43,92 @@ final class DataWatch {
         olderDueAtMillis = 0;
     }
 
-    /** Renews the warning, and tells the user if it is a new one. */
-    void look(LocalTree installed) throws IOException {
-        SortedSet<String> data = dataIn(installed);
-        Optional<String> found = data.isEmpty()
-                ? Optional.empty()
-                : Optional.of("the release's folder holds data (" + named(data)
-                        + "), so no new release will be installed. " + remedy(data));
+    /**
+     * Renews the warning, and tells the user if it is a new one.
+     *
+     * @param changed holds the files of the installed release that a program has changed
+     */
+    void look(LocalTree installed, Set<String> changed) throws IOException {
+        Optional<ReleaseFiles.Warning> found = Optional.empty();
         long nowMillis = old.replaced().clock().millis();
-        if (found.isEmpty() && (warning.isPresent() || nowMillis >= olderDueAtMillis)) {
+        if (warning.filter(ReleaseFiles.Warning::dataLeft).isPresent() || nowMillis >= olderDueAtMillis) {
             olderDueAtMillis = nowMillis + OLDER_INTERVAL_MILLIS;
-            for (Path folder : old.recentOrUsed()) {
-                SortedSet<String> left = dataIn(old.treeOf(folder));
+            List<Path> folders = old.recentOrUsed();
+            for (Path folder : folders) {
+                SortedSet<String> left = handover.collect(old.treeOf(folder), installed);
                 if (left.isEmpty()) {
                     Files.deleteIfExists(link.dataMarkOf(folder));
                 } else {
-                    mark(folder);
-                    found = Optional.of("the installed release lacks the data that is in " + shown(folder) + " ("
-                            + named(left) + "). " + remedy(left));
+                    found = Optional.of(leftIn(folder, left));
                 }
             }
+            handover.watchOnly(folders);
         }
-        found = found.or(() -> undoneIn(installed.root()));
+        found = found.or(() -> undoneIn(installed.root())).or(() -> changedIn(changed));
         if (!found.equals(warning)) {
-            found.ifPresent(old.notes());
+            found.map(ReleaseFiles.Warning::sentence).ifPresent(old.notes());
         }
         warning = found;
     }
 
-    private void mark(Path folder) {
-        try {
-            Files.write(link.dataMarkOf(folder), new byte[0]);
-        } catch (IOException _) {
-            // On a full disk, the warning lasts only while the release is a recent one.
+    /** Records what a switch could not carry. */
+    void switched(Path replaced, SortedSet<String> left) {
+        if (!left.isEmpty()) {
+            warning = Optional.of(leftIn(replaced, left));
+            old.notes().accept(warning.get().sentence());
         }
     }
 
-    /** An application may keep its settings in a file of code, so a repair stays on show until the operator has dealt with the changed file. */
-    private Optional<String> undoneIn(Path release) {
+    private ReleaseFiles.Warning leftIn(Path folder, SortedSet<String> left) {
+        old.mark(folder);
+        return new ReleaseFiles.Warning(
+                "the installed release lacks data that was written in " + shown(folder) + " (" + named(left)
+                        + "). Copy what you need from there, and then delete those files there",
+                true);
+    }
+
+    /** An application may have written what a required proof has had undone, so that repair stays on show until the operator has dealt with it. */
+    private Optional<ReleaseFiles.Warning> undoneIn(Path release) {
         ReleaseRepair.Undone undone = StateFile.read(
                 link.undoneOf(release), ReleaseRepair.Undone.class, new ReleaseRepair.Undone(List.of(), ""));
         return Optional.of(undone)
                 .filter(it -> !it.names().isEmpty() && Files.exists(Path.of(it.folder())))
-                .map(it -> "a repair has undone changes to " + named(new TreeSet<>(it.names()))
-                        + ". The changed files are in " + shown(Path.of(it.folder()))
-                        + "; delete that folder to end this warning"
-                        + (terms.hasOptions() ? ". If the application writes those files, use --persist" : ""));
+                .map(it -> new ReleaseFiles.Warning(
+                        "a repair has undone changes to " + named(new TreeSet<>(it.names()))
+                                + ". The changed files are in " + shown(Path.of(it.folder()))
+                                + "; delete that folder to end this warning"
+                                + (terms.hasOptions() ? ". If the application writes those files, use --persist" : ""),
+                        terms.guarded()));
     }
 
-    /** @throws InstallFailure if the output path, or an older release that a program still uses, holds data */
-    void requireNothingLeft(LocalTree installed) throws IOException {
-        for (LocalTree tree : Stream.concat(
-                        Stream.of(installed), old.used().stream().map(old::treeOf))
-                .toList()) {
-            SortedSet<String> data = dataIn(tree);
-            if (!data.isEmpty()) {
-                throw new InstallFailure("the release was not installed, because it would leave the data in "
-                        + shown(tree.root()) + " behind (" + named(data) + "). " + remedy(data));
-            }
-        }
+    private Optional<ReleaseFiles.Warning> changedIn(Set<String> changed) {
+        SortedSet<String> names = new TreeSet<>(changed);
+        names.removeIf(it -> terms.ignored().test(it, false));
+        return Optional.of(names)
+                .filter(it -> !it.isEmpty())
+                .map(it -> new ReleaseFiles.Warning(
+                        "files of the release were changed here (" + named(it)
+                                + "), and will keep out a release that changes them too. " + remedy(it),
+                        false));
     }
 
-    /** In a folder that was installed by hand, only a database can be told from the old program. */
-    private SortedSet<String> dataIn(LocalTree tree) throws IOException {
-        boolean byHand = tree.listing().equals(FileListing.EMPTY);
-        if (!Files.isDirectory(tree.root()) || (byHand && tree.root().startsWith(link.releases()))) {
-            return new TreeSet<>();
+    /** @throws InstallFailure if a switch would leave these paths behind */
+    void refuse(LocalTree installed, SortedSet<String> left) {
+        if (left.isEmpty()) {
+            return;
         }
-        return new LocalFiles(terms.persisted().withoutLinked(tree), link.additionsOf(tree.root()))
-                .data(terms.ignored()
-                        .or(name -> byHand && !Databases.isDatabase(tree.root().resolve(name))));
+        String start = "the release was not installed, because ";
+        if (left.stream().anyMatch(terms.persisted()::covers)) {
+            throw new InstallFailure(start + "both " + shown(installed.root()) + " and " + shown(link.data())
+                    + " have data at a persisted path (" + named(left)
+                    + "). Merge the two, and delete the one in the release. If the application saves by replacing the file,"
+                    + " keep the file in a folder, and persist that folder");
+        }
+        throw new InstallFailure(start
+                + (terms.guarded()
+                        ? "the required proof does not cover the files that were written in "
+                        : "it has other content for files that were written in ")
+                + shown(installed.root()) + " (" + named(left) + "). " + remedy(left));
     }
 
     private String shown(Path folder) {
@@ -119,21 +137,16 @@ final class DataWatch {
                 .toString();
     }
 
-    private String remedy(SortedSet<String> data) {
-        if (!terms.hasOptions()) {
-            return "Move or delete it, and let the application write to a volume of its own";
-        }
-        if (data.stream().anyMatch(terms.persisted()::covers)) {
-            return shown(link.data())
-                    + " has data at that path too. Merge the two, and delete the one in the release. If the application"
-                    + " saves by replacing the file, keep the file in a folder, and persist that folder";
-        }
-        return "Stop the application, and give mesh follow again with "
-                + FileText.plain(data.stream()
-                        .limit(MAX_NAMED)
-                        .map(it -> "--persist " + quoted(it))
-                        .collect(Collectors.joining(" ")))
-                + ". If it is no data, use --ignore, or delete it; a deleted file of the release is restored";
+    private String remedy(SortedSet<String> names) {
+        return "To take the release's version, move or delete them. To keep them, "
+                + (terms.guarded() ? "" : "leave them out of the release" + (terms.hasOptions() ? ", or " : ""))
+                + (terms.hasOptions()
+                        ? "give mesh follow again with "
+                                + FileText.plain(names.stream()
+                                        .limit(MAX_NAMED)
+                                        .map(it -> "--persist " + quoted(it))
+                                        .collect(Collectors.joining(" ")))
+                        : "");
     }
 
     private static String quoted(String name) {

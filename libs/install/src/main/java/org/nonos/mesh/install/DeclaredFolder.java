@@ -23,6 +23,9 @@ import org.nonos.mesh.rollout.follow.ArchiveNames;
  * is there to restart the follow if the volume is emptied. One thread at a time uses an object of this class.
  */
 public final class DeclaredFolder implements AutoCloseable {
+    /** The project's container images set this variable. */
+    private static final String IMAGE_VARIABLE = "NODE_SERVICE";
+
     private record Open(FollowedFolder folder, AtomicFolder files) {}
 
     private final Path root;
@@ -47,9 +50,6 @@ public final class DeclaredFolder implements AutoCloseable {
         if (installed && it.files().verify(false)) {
             return;
         }
-        if (!installed) {
-            it.files().requireNothingLeft(capsule.hex());
-        }
         stagedId = "";
         deleteFoldersWithoutListings();
         ReadJson read = new ReadJsonBuilder()
@@ -72,8 +72,8 @@ public final class DeclaredFolder implements AutoCloseable {
             it.files().stage(read, files);
         }
         if (installed) {
-            notes.accept("files in " + link + " were edited or deleted, so the node writes that version again");
-            it.files().commit();
+            notes.accept("files in " + link + " were damaged or deleted, so the node writes that version again");
+            it.files().commit(false);
         } else {
             stagedId = capsule.hex();
         }
@@ -88,7 +88,7 @@ public final class DeclaredFolder implements AutoCloseable {
                 stage(capsule, content);
             }
             stagedId = "";
-            it.files().commit();
+            it.files().commit(false);
             it.files().tidy();
         }
     }
@@ -110,18 +110,25 @@ public final class DeclaredFolder implements AutoCloseable {
                     new AtomicFolder(
                             folder,
                             new ReleaseFolder(folder, Optional.empty()),
-                            new AtomicFolder.Terms(_ -> false, new PersistedPaths(folder, List.of()), false, false),
+                            new AtomicFolder.Terms(
+                                    (_, _) -> false, false, new PersistedPaths(folder, List.of()), false, false),
                             notes)));
             folder.recover();
         }
         return open.orElseThrow();
     }
 
-    /** A folder that exists keeps its mode, so that the operator can restrict who reads the versions. */
-    private static void createReadable(Path folder) throws IOException {
+    /**
+     * The declared folder's own mode decides who reads the versions, so it keeps that mode if it exists, and otherwise obeys the umask. In a
+     * container, only the containers that mount the volume reach it, and their users are not known.
+     */
+    private void createReadable(Path folder) throws IOException {
         if (!Files.exists(folder, NOFOLLOW_LINKS)) {
             createReadable(Objects.requireNonNull(folder.getParent()));
-            CapsuleContent.makeReadable(Files.createDirectories(folder));
+            Files.createDirectories(folder);
+            if (folder.equals(releases) || System.getenv(IMAGE_VARIABLE) != null) {
+                CapsuleContent.makeReadable(folder);
+            }
         }
     }
 

@@ -40,6 +40,10 @@ record FileListing(
 
     /** The origin of an executable file in a release. */
     static final String EXECUTABLE = "executable";
+
+    /** The origin of another file in a release, if only its owner may read it. */
+    static final String OWNER_ONLY = "owner-only";
+
     /** The version has this path, but what is there is the user's. */
     static final String FOREIGN = "foreign";
 

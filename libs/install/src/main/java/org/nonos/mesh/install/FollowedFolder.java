@@ -2,6 +2,7 @@ package org.nonos.mesh.install;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ public final class FollowedFolder implements AutoCloseable {
     private final Path marker;
     private final Runnable beforeStep;
     private final Staging staging;
+    private Closeable dependent = () -> {};
     private final ReleaseLink link;
     private final boolean atomic;
     private final ReplacedFiles replaced;
@@ -372,8 +374,20 @@ public final class FollowedFolder implements AutoCloseable {
         return done;
     }
 
+    /** Has this object closed with the folder, and closes the one that was given before. */
+    void closeWith(Closeable other) throws IOException {
+        Closeable earlier = dependent;
+        dependent = other;
+        earlier.close();
+    }
+
     @Override
     public void close() throws IOException {
+        try {
+            closeWith(() -> {});
+        } catch (IOException _) {
+            // The next follow compares the folders again.
+        }
         if (!Files.exists(marker)
                 || expectsVersion()
                 || Files.exists(staging.resolve(SET_ASIDE))

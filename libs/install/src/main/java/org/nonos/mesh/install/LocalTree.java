@@ -47,6 +47,10 @@ record LocalTree(Path root, Staging staging, FileListing listing, Map<String, Ch
         return bytes + ":" + modified.to(TimeUnit.NANOSECONDS);
     }
 
+    static long nanosOf(String stamp) {
+        return Long.parseLong(stamp.substring(stamp.indexOf(':') + 1));
+    }
+
     /** Returns the name of the folder that holds the entry, which is empty at the top level. */
     static String parentOf(String name) {
         return name.substring(0, Math.max(0, name.lastIndexOf('/')));

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.platform.file.FileTrees;
@@ -23,11 +22,15 @@ import org.nonos.mesh.platform.process.OpenFiles;
 
 /**
  * Deletes the release folders that a follow with {@code --atomic} no longer needs. A folder stays while a program is seen to use it, or if
- * it holds data. Logs and edited code are set aside first, and nothing deletes them there.
- *
- * @param ignored matches the files that the operator has declared not to be data
+ * it holds files that the installed release needs. Whatever else was never handed on is set aside first, and nothing deletes it there.
  */
-record OldReleases(ReleaseLink link, ReplacedFiles replaced, Predicate<String> ignored, Consumer<String> notes) {
+record OldReleases(ReleaseLink link, ReplacedFiles replaced, Consumer<String> notes) {
+
+    /** Brings an application's files from a replaced release into the installed one, and returns those that stay behind. */
+    @FunctionalInterface
+    interface Collector {
+        SortedSet<String> collect(LocalTree replaced) throws IOException;
+    }
 
     private static final int BLOCK_BYTES = 4_096;
 
@@ -63,7 +66,7 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Predicate<String> i
     List<Path> recentOrUsed() throws IOException {
         return Stream.of(
                         link.previous().stream(),
-                        others().stream().limit(1),
+                        others().stream().limit(2),
                         others().stream().filter(it -> Files.exists(link.dataMarkOf(it))),
                         used().stream())
                 .flatMap(it -> it)
@@ -118,7 +121,7 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Predicate<String> i
     }
 
     /** Deletes folders until this much more room is free. It begins with the oldest, and takes the previous release last. */
-    void free(long bytes) throws IOException {
+    void free(long bytes, Collector collector) throws IOException {
         FileStore disk = Files.getFileStore(link.staging().resolve(""));
         long wantedBytes = disk.getUsableSpace() + bytes;
         Optional<Path> previous = link.previous();
@@ -127,29 +130,28 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Predicate<String> i
                 .sorted(Comparator.comparing(it -> previous.equals(Optional.of(it))))
                 .toList()) {
             if (disk.getUsableSpace() < wantedBytes && !used.contains(folder)) {
-                pruneUnused(folder);
+                pruneUnused(folder, collector);
             }
         }
     }
 
-    void prune(List<Path> folders) throws IOException {
+    void prune(List<Path> folders, Collector collector) throws IOException {
         List<Path> used = used();
-        folders.stream().filter(it -> !used.contains(it)).forEach(this::pruneUnused);
+        folders.stream().filter(it -> !used.contains(it)).forEach(it -> pruneUnused(it, collector));
     }
 
     /** A folder that cannot be deleted does not stop an update. */
-    private void pruneUnused(Path folder) {
+    private void pruneUnused(Path folder, Collector collector) {
         try {
             LocalTree tree = treeOf(folder);
-            LocalFiles local = filesOf(tree);
-            SortedSet<String> data = local.data(ignored);
-            if (!data.isEmpty()) {
-                notes.accept("the old release in " + folder
-                        + " stays until you delete it, because it holds data such as " + FileText.plain(data.first()));
-                return;
+            if (!collector.collect(tree).isEmpty()) {
+                mark(folder);
+            } else if (!CarriedFiles.of(link, folder).isHome()) {
+                setAside(
+                        tree,
+                        CarriedFiles.of(link, folder).without(filesOf(tree).written("")));
+                delete(folder);
             }
-            setAside(tree, local.written(""));
-            delete(folder);
         } catch (IOException e) {
             notes.accept("the old release in " + folder + " could not be deleted, so delete it yourself: "
                     + FileText.plain(FileText.sentence(e)));
@@ -166,6 +168,7 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Predicate<String> i
         Files.deleteIfExists(link.termOf(folder));
         Files.deleteIfExists(link.undoneOf(folder));
         Files.deleteIfExists(link.dataMarkOf(folder));
+        Files.deleteIfExists(link.carriedOf(folder));
         Files.deleteIfExists(link.listingOf(folder));
         Files.deleteIfExists(link.trialMarkOf(folder));
     }
@@ -200,7 +203,16 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Predicate<String> i
         return new LocalTree(folder, link.staging(), FileListing.read(link.listingOf(folder)), new HashMap<>());
     }
 
-    LocalFiles filesOf(LocalTree tree) throws IOException {
-        return new LocalFiles(tree, link.additionsOf(tree.root()));
+    /** Has a replaced release looked at until nothing is left there. */
+    void mark(Path folder) {
+        try {
+            Files.write(link.dataMarkOf(folder), new byte[0]);
+        } catch (IOException _) {
+            // On a full disk, the folder is looked at only while the release is a recent one.
+        }
+    }
+
+    ApplicationFiles filesOf(LocalTree tree) throws IOException {
+        return new ApplicationFiles(tree, link.additionsOf(tree.root()));
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileTrees;
-import org.nonos.mesh.platform.process.OpenFiles;
+import org.nonos.mesh.platform.file.SystemPaths;
 
 /**
  * Keeps the paths of {@code follow --persist} in the folder {@code NAME.data}, and gives each release a relative link to them. A path stays
@@ -91,24 +92,52 @@ public final class PersistedPaths {
     private static boolean covers(String persisted, String name) {
         return name.startsWith(persisted)
                 && (name.startsWith("/", persisted.length())
-                        || membersOf(persisted).contains(name));
-    }
-
-    private static List<String> membersOf(String name) {
-        return Stream.concat(Stream.of(name + "-shm"), Databases.members(name).reversed().stream())
-                .toList();
+                        || Databases.inMovingOrder(persisted).contains(name));
     }
 
     /** Returns whether a release's folder has a link for each persisted path. */
-    boolean areLinkedIn(Path release) {
-        return names.stream().allMatch(it -> Files.isSymbolicLink(release.resolve(it)));
+    boolean areLinkedIn(Path release) throws IOException {
+        return linkedIn(release).equals(names);
+    }
+
+    private List<String> linkedIn(Path release) throws IOException {
+        List<String> linked = new ArrayList<>();
+        for (String name : names) {
+            if (isLinked(release, name)) {
+                linked.add(name);
+            }
+        }
+        return linked;
+    }
+
+    private boolean isLinked(Path release, String name) throws IOException {
+        return Files.isSymbolicLink(release.resolve(name))
+                && link.homeOf(release, name).isEmpty();
+    }
+
+    /** Moves into the installed release whatever stays in an older one and is now to be persisted. */
+    void gatherIn(LocalTree installed) throws IOException {
+        for (String name : names) {
+            List<Path> links;
+            try (Stream<Path> paths =
+                    installed.has(name) ? Files.walk(installed.root().resolve(name)) : Stream.empty()) {
+                links = paths.filter(Files::isSymbolicLink).toList();
+            }
+            for (Path path : links) {
+                Optional<Path> home = link.homeOf(installed.root(), SystemPaths.relative(installed.root(), path));
+                if (home.filter(Files::isDirectory).isPresent()) {
+                    Files.delete(path);
+                }
+                if (home.isPresent()) {
+                    Databases.move(home.get(), path);
+                }
+            }
+        }
     }
 
     /** Returns a tree whose listing leaves out what has been replaced with links. */
-    LocalTree withoutLinked(LocalTree tree) {
-        List<String> linked = names.stream()
-                .filter(it -> Files.isSymbolicLink(tree.root().resolve(it)))
-                .toList();
+    LocalTree withoutLinked(LocalTree tree) throws IOException {
+        List<String> linked = linkedIn(tree.root());
         return new LocalTree(
                 tree.root(),
                 tree.staging(),
@@ -136,7 +165,8 @@ public final class PersistedPaths {
      */
     void linkIntoUsed(LocalTree tree, List<LocalTree> others) throws IOException {
         for (String name : names) {
-            if (Files.isSymbolicLink(tree.root().resolve(name))) {
+            // A folder above the path may have moved on to a later release, and comes back with its link.
+            if (isLinked(tree.root(), name) || liesInMovedFolder(tree, name)) {
                 continue;
             }
             requireParents(tree, name);
@@ -155,16 +185,24 @@ public final class PersistedPaths {
                 adopt(source.get(), name);
                 replaceWithLink(source.get(), name);
             }
-            if (!Files.isSymbolicLink(tree.root().resolve(name)) && !hasWritten(tree, name)) {
+            if (!isLinked(tree.root(), name) && !hasWritten(tree, name)) {
                 replaceWithLink(tree, name);
             }
         }
     }
 
+    private boolean liesInMovedFolder(LocalTree tree, String name) throws IOException {
+        String parent = LocalTree.parentOf(name);
+        return !parent.isEmpty()
+                && (liesInMovedFolder(tree, parent)
+                        || link.homeOf(tree.root(), parent).isPresent());
+    }
+
     private boolean hasWritten(LocalTree tree, String name) throws IOException {
-        LocalFiles files = new LocalFiles(tree, link.additionsOf(tree.root()));
-        for (String member : isReal(tree, name) ? membersOf(name) : List.<String>of()) {
-            if (!files.written(member).isEmpty()) {
+        ApplicationFiles files = new ApplicationFiles(tree, link.additionsOf(tree.root()));
+        CarriedFiles carried = CarriedFiles.of(link, tree.root());
+        for (String member : isReal(tree, name) ? Databases.inMovingOrder(name) : List.<String>of()) {
+            if (!carried.without(files.written(member)).isEmpty()) {
                 return true;
             }
         }
@@ -193,14 +231,8 @@ public final class PersistedPaths {
         }
     }
 
-    /** A database moves after its journals, so that a crash in between leaves work that the next run finishes. */
     private void adopt(LocalTree tree, String name) throws IOException {
         Path path = tree.root().resolve(name);
-        if (Databases.isDatabase(path) && OpenFiles.isOpen(path)) {
-            throw new InstallFailure(
-                    "the database " + path + " cannot move to " + link.data()
-                            + " while a program has it open; stop the application, give this command again, and then start the application");
-        }
         createParentsOf(name);
         if (FileTrees.isRealFolder(link.data().resolve(name))
                 && FileTrees.isRealFolder(path)
@@ -208,11 +240,7 @@ public final class PersistedPaths {
             // The operator may have prepared this folder for the application's user.
             return;
         }
-        for (String member : membersOf(name)) {
-            if (tree.has(member)) {
-                DurableFiles.commit(tree.root().resolve(member), link.data().resolve(member));
-            }
-        }
+        Databases.move(path, link.data().resolve(name));
     }
 
     /** The data gets the owner and the restrictions that the releases have. */
@@ -238,7 +266,7 @@ public final class PersistedPaths {
         if (typed.contains(name + "/") && !Files.exists(place, NOFOLLOW_LINKS)) {
             Files.createDirectory(place);
         }
-        for (String member : membersOf(name)) {
+        for (String member : Databases.inMovingOrder(name)) {
             if (tree.has(member)) {
                 FileTrees.delete(tree.root().resolve(member));
             }

@@ -34,16 +34,27 @@ public interface ReleaseFiles {
     /** Returns whether the staged release is still whole and unedited, after a program has run in its folder. */
     boolean isCandidateIntact() throws IOException;
 
-    /** Says where the last {@link #verify} has found an application's data inside a release. */
-    default Optional<String> warning() {
+    /**
+     * Says what the operator should know about an application's files.
+     *
+     * @param dataLeft whether the installed release lacks some of those files
+     */
+    record Warning(String sentence, boolean dataLeft) {}
+
+    default Optional<Warning> warning() {
         return Optional.empty();
     }
 
-    /** @throws InstallFailure if a switch to this capsule would leave an application's data behind; a return to the previous release always passes */
-    default void requireNothingLeft(String contentId) throws IOException {}
+    /** Brings into the installed release what a program has written in a replaced one. Call it when that program may have ended. */
+    default void collect() throws IOException {}
 
-    /** Makes the staged release the installed one. */
-    FollowOutcome commit() throws IOException;
+    /**
+     * Makes the staged release the installed one.
+     *
+     * @param goesBack whether this is an undo, which nothing holds up
+     * @throws InstallFailure if the switch would leave an application's files behind
+     */
+    FollowOutcome commit(boolean goesBack) throws IOException;
 
     /**
      * Puts back what the output path held before the last switch, and returns false if there is nothing that may come back.

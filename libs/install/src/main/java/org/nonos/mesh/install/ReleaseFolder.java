@@ -34,6 +34,7 @@ public final class ReleaseFolder implements ReleaseFiles {
     private final FollowedFolder folder;
     private final Optional<BiPredicate<String, Boolean>> mayStay;
     private Optional<FileListing> staged = Optional.empty();
+    private Set<String> changed = Set.of();
 
     /**
      * @param mayStay is given a path and whether it is a folder, and says whether files that the release does not have are allowed
@@ -47,6 +48,21 @@ public final class ReleaseFolder implements ReleaseFiles {
     @Override
     public boolean verify(boolean thorough) throws IOException {
         return verify(folder.tree(), thorough, true);
+    }
+
+    /** Returns the files of the release that the last verification has found changed, and has left alone. */
+    Set<String> changed() {
+        return changed;
+    }
+
+    /** Returns whether no repair touches a path that is not intact. Where a proof is required, a changed file is repaired unless it is a database. */
+    boolean spares(LocalTree tree, String name) throws IOException {
+        Path path = tree.root().resolve(name);
+        return ApplicationFiles.wasChanged(tree, name)
+                && (mayStay.map(it -> it.test(name, false)).orElse(true)
+                        || !tree.has(name)
+                        || FileTrees.isRealFolder(path)
+                        || Databases.isManaged(path));
     }
 
     /**
@@ -67,8 +83,7 @@ public final class ReleaseFolder implements ReleaseFiles {
             switch (entry.getValue()) {
                 case INTACT -> whole &= !tree.lostExecutableBit(name);
                 case SHARED_FOLDER -> {}
-                case MISSING, OUTSIDE ->
-                    whole &= Bytecode.matches(name) || (sparesData && LocalFiles.mayBeData(known, name));
+                case MISSING, OUTSIDE -> whole &= Bytecode.matches(name) || (sparesData && spares(known, name));
                 case KEPT -> {
                     // Release 0.4.0 did not record the content of a file that it kept, so only a new download can tell.
                     if (FileListing.FOREIGN.equals(listing.entries().get(name)) && !Bytecode.matches(name)) {
@@ -81,17 +96,19 @@ public final class ReleaseFolder implements ReleaseFiles {
         }
         boolean purge = thorough && mayStay.isPresent();
         Set<String> damaged = withoutBytecode(tree, edited, purge);
+        changed = new TreeSet<>();
         for (String name : folder.isAtomic() ? List.copyOf(damaged) : List.<String>of()) {
             if (Bytecode.matches(name)) {
                 continue;
             }
-            if (!sparesData || !LocalFiles.mayBeData(known, name)) {
+            if (!sparesData || !spares(known, name)) {
                 // An atomic folder is repaired, whereas the edits of an ordinary folder stay until the user removes
                 // them.
                 return false;
             }
             if (mayStay.map(it -> it.test(name, false)).orElse(true)) {
                 damaged.remove(name);
+                changed.add(name);
             }
         }
         refuse(
@@ -148,7 +165,7 @@ public final class ReleaseFolder implements ReleaseFiles {
 
     /** Moves the staged release into the folder. A release can be fetched again, so only the files of the last one are saved. */
     @Override
-    public FollowOutcome commit() throws IOException {
+    public FollowOutcome commit(boolean goesBack) throws IOException {
         FileListing next = staged.orElseThrow();
         staged = Optional.empty();
         new StagedRelease(folder.tree().staging(), next).removeAdditions();
@@ -211,7 +228,7 @@ public final class ReleaseFolder implements ReleaseFiles {
                     "note: the previous release is not put back: " + FileText.plain(String.valueOf(e.getMessage())));
             return false;
         }
-        commit();
+        commit(true);
         Files.delete(folder.stateFile(WAY_BACK));
         return folder.holds(id);
     }

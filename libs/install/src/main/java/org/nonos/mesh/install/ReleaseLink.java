@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
@@ -72,9 +74,32 @@ record ReleaseLink(Path root, Staging staging) {
         return staging.resolve("trial-" + nameOf(folder));
     }
 
-    /** Returns the file that marks a replaced release in which data has been found. */
+    /** Returns the file that marks a replaced release which may hold files that the installed one lacks. */
     Path dataMarkOf(Path folder) {
         return staging.resolve("data-" + nameOf(folder));
+    }
+
+    /** Returns the file that holds the {@link CarriedFiles} of a replaced release, or of the folder that was set aside. */
+    Path carriedOf(Path folder) {
+        return staging.resolve("carried-" + (folder.startsWith(releases()) ? nameOf(folder) : "aside") + ".json");
+    }
+
+    /** Returns where a path really is, if the {@link Carrier} has made it a link to the same path in another release. */
+    Optional<Path> homeOf(Path folder, String name) throws IOException {
+        Optional<Path> home = Optional.empty();
+        Set<Path> seen = new HashSet<>();
+        for (Path path = folder.resolve(name); seen.add(path) && Files.isSymbolicLink(path); ) {
+            Path target = Files.readSymbolicLink(path);
+            Path next = path.resolveSibling(target).normalize();
+            if (!target.isAbsolute()
+                    && next.startsWith(releases())
+                    && next.endsWith(name)
+                    && next.getNameCount() == releases().resolve(name).getNameCount() + 1) {
+                home = Optional.of(next);
+                path = next;
+            }
+        }
+        return home;
     }
 
     /** Returns the file that holds the {@link ReleaseRepair.Undone} of a release. */

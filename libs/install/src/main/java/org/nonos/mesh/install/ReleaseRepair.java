@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.nonos.mesh.platform.file.DurableFiles;
-import org.nonos.mesh.platform.file.UnixInode;
 import org.nonos.mesh.platform.file.UnixModes;
 
-/** Restores the missing files and the damaged code in a folder of {@code --atomic}. Added files and {@link LocalFiles#mayBeData data} stay as they are. */
-record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, OldReleases old) {
+/** Restores the missing and the damaged files in a folder of {@code --atomic}. Added files, and those that the verifier spares, stay as they are. */
+record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, OldReleases old, ReleaseFolder verifier) {
 
     /** Records which changed files the last repair of a release has restored, and where it has set them aside. */
     record Undone(List<String> names, String folder) {}
@@ -27,56 +27,61 @@ record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, OldReleases old) 
     /** Holds the numbers of paths that were restored. */
     record Restored(int missing, int damaged) {}
 
-    /** Records the files that {@code --check} has added. They are not data, unless a program changes them later. */
+    /** Records the files that {@code --check} has added. They belong to the release, unless a program changes them later. */
     void keepAdditions(Path release, List<String> names) throws IOException {
         StateFile.write(link.additionsOf(release), names);
     }
 
     /** Replaces each missing or damaged path with its copy in the staging folder, which must hold the same release. */
     Restored restoreFiles(LocalTree tree) throws IOException {
-        int missing = 0;
+        List<String> missing = new ArrayList<>();
         List<String> undone = new ArrayList<>();
         tree.staging().endDownload();
         replaced.finish("");
         for (String name : tree.listing().paths()) {
             Path path = tree.root().resolve(name);
             Path clean = tree.staging().content().resolve(name);
-            if (!tree.has(name) && tree.isInside(name) && !LocalFiles.mayBeData(tree, name)) {
+            if (!tree.has(name) && tree.isInside(name) && !verifier.spares(tree, name)) {
                 DurableFiles.commit(clean, path);
-                missing++;
+                missing.add(name);
             } else if (tree.has(name)
                     && !tree.isOurs(name)
                     && !Bytecode.isAt(tree, name)
-                    && !LocalFiles.mayBeData(tree, name)) {
-                Optional<UnixInode> edited = UnixInode.of(path);
+                    && !verifier.spares(tree, name)) {
                 replace(name, path, clean);
-                if (edited.filter(it -> it.regular() && it.links() > 1).isPresent()) {
-                    restoreInOthers(name, edited.orElseThrow(), path);
-                }
                 undone.add(name);
             } else if (tree.lostExecutableBit(name) && tree.isOurs(name)) {
                 UnixModes.makeExecutable(path);
             }
         }
+        restoreInOthers(tree, Stream.concat(missing.stream(), undone.stream()).toList());
         Optional<Path> saved = old.finishSaving(tree);
-        if (saved.isPresent()) {
+        if (saved.isPresent() && !undone.isEmpty()) {
             StateFile.write(
                     link.undoneOf(tree.root()), new Undone(undone, saved.get().toString()));
         }
-        return new Restored(missing, undone.size());
+        return new Restored(missing.size(), undone.size());
     }
 
     /** An edit reaches every release that shares the file through a hard link, and a program may be running from one of them. */
-    private void restoreInOthers(String name, UnixInode edited, Path clean) throws IOException {
+    private void restoreInOthers(LocalTree tree, List<String> names) throws IOException {
         Path pending = link.staging().resolve("restored");
-        for (Path folder : link.ownFolders()) {
-            LocalTree other = new LocalTree(folder, link.staging(), FileListing.EMPTY, Map.of());
-            if (other.has(name)
-                    && UnixInode.of(folder.resolve(name))
-                            .filter(it -> it.number() == edited.number())
-                            .isPresent()) {
-                Files.deleteIfExists(pending);
-                DurableFiles.commit(Files.createLink(pending, clean), folder.resolve(name));
+        for (Path folder : names.isEmpty() ? List.<Path>of() : link.ownFolders()) {
+            LocalTree other = old.treeOf(folder);
+            for (String name : names) {
+                Path clean = tree.root().resolve(name);
+                Path path = folder.resolve(name);
+                if (Objects.equals(
+                                other.listing().entries().get(name),
+                                tree.listing().entries().get(name))
+                        && other.isInside(name)
+                        && Files.isRegularFile(path, NOFOLLOW_LINKS)
+                        && !Databases.isManaged(path)
+                        && !other.isOurs(name)) {
+                    replaced.save(ReleaseLink.nameOf(folder) + "/" + name, path);
+                    Files.deleteIfExists(pending);
+                    DurableFiles.commit(Files.createLink(pending, clean), path);
+                }
             }
         }
     }
@@ -97,7 +102,7 @@ record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, OldReleases old) 
      */
     void renewTimes(LocalTree tree, FileListing leaving) throws IOException {
         long newestNanos = leaving.stamps().values().stream()
-                .mapToLong(stamp -> Long.parseLong(stamp.substring(stamp.indexOf(':') + 1)))
+                .mapToLong(LocalTree::nanosOf)
                 .max()
                 .orElse(0);
         FileTime time = FileTime.fromMillis(

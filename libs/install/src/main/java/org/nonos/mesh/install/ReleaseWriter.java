@@ -10,11 +10,11 @@ import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,14 +33,16 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
  * Fills the folder of a new release, and lists it without reading it again. The installed release is the donor of each file that has exactly
- * the bytes of the archive, and loses none of them. Code gets a hard link. Any other file is copied, because a program may write to it, and
- * that write must reach no other release. File systems such as XFS and Btrfs share the blocks of a copy too.
+ * the bytes of the archive, and loses none of them. Such a file gets a hard link, because a change to it would be carried from one release
+ * to the other anyway. An SQLite database is copied, because it must have only one real path.
  */
 final class ReleaseWriter implements Unpacking.FileWriter {
 
     private static final int BLOCK_BYTES = 64 * 1024;
 
-    private record Placed(String fingerprint, Optional<Bytes32> digest, boolean executable, boolean linked) {}
+    /** @param linkedAs is the stamp with which the donor's file was compared, if the file has a hard link */
+    private record Placed(
+            String fingerprint, Optional<Bytes32> digest, boolean executable, Optional<String> linkedAs) {}
 
     private final Path root;
     private final Optional<Path> donor;
@@ -53,6 +55,9 @@ final class ReleaseWriter implements Unpacking.FileWriter {
     final KnownFiles written = new KnownFiles();
 
     private final Map<String, Placed> placed = new HashMap<>();
+
+    /** Only their owner may read these files. */
+    final Set<String> ownerOnly = new HashSet<>();
 
     /** Says for each folder of the donor whether it is reached without a link. */
     private final Map<String, Boolean> realFolders = new HashMap<>();
@@ -77,6 +82,9 @@ final class ReleaseWriter implements Unpacking.FileWriter {
 
     @Override
     public void write(ZipMember file, ArchiveBytes archive, String name, Path path) throws IOException {
+        if (file.ownerOnly()) {
+            ownerOnly.add(name);
+        }
         if (placed.isEmpty()) {
             model = UnixInode.of(root);
             digests = model.isPresent() ? new FileDigests(encodedDigests.get()) : digests;
@@ -91,20 +99,19 @@ final class ReleaseWriter implements Unpacking.FileWriter {
                                 create(file, archive, path),
                                 digests.of(file),
                                 file.executable() && UnixModes.isExecutable(path),
-                                false));
+                                Optional.empty()));
     }
 
     private String create(ZipMember file, ArchiveBytes archive, Path path) throws IOException {
         Fingerprint fingerprint = new Fingerprint();
         try (InputStream in = file.openChecked(archive);
-                OutputStream out =
-                        Files.newOutputStream(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                OutputStream out = Unpacking.create(file, path)) {
             for (int got = in.read(expected); got >= 0; got = in.read(expected)) {
                 fingerprint.update(expected, got);
                 out.write(expected, 0, got);
             }
         }
-        if (file.executable()) {
+        if (file.executable() && !file.ownerOnly()) {
             UnixModes.makeExecutable(path);
         }
         return fingerprint.text();
@@ -113,7 +120,8 @@ final class ReleaseWriter implements Unpacking.FileWriter {
     /** Returns nothing unless the donor has the file. */
     private Optional<Placed> take(ZipMember file, ArchiveBytes archive, String name, Path path) throws IOException {
         Path old = donor.orElseThrow().resolve(name);
-        int mode = (model.orElseThrow().mode() & 0666) | (file.executable() ? 0111 : 0);
+        int mode = ((model.orElseThrow().mode() & 0666) | (file.executable() ? 0111 : 0))
+                & (file.ownerOnly() ? 0700 : 0777);
         Optional<UnixInode> inode = isRealFolder(LocalTree.parentOf(name))
                 ? UnixInode.of(old).filter(it -> mayTake(it, file.bytes(), mode))
                 : Optional.empty();
@@ -126,16 +134,19 @@ final class ReleaseWriter implements Unpacking.FileWriter {
             if (fingerprint.isEmpty()) {
                 return Optional.empty();
             }
-            boolean linked = links
-                    && LocalFiles.isCode(name, file.executable())
-                    && !(file.executable() && Databases.isDatabase(old));
+            boolean linked = links && !(file.bytes() % Databases.SMALLEST_BYTES == 0 && Databases.isDatabase(old));
             if (linked) {
                 Files.createLink(path, old);
             } else {
                 Files.copy(old, path, NOFOLLOW_LINKS);
             }
             if (linked || UnixInode.of(old).equals(inode)) {
-                return Optional.of(new Placed(fingerprint.get(), digests.of(file), file.executable(), linked));
+                return Optional.of(new Placed(
+                        fingerprint.get(),
+                        digests.of(file),
+                        file.executable(),
+                        Optional.of(LocalTree.stamp(file.bytes(), inode.get().modified()))
+                                .filter(_ -> linked)));
             }
         } catch (FileSystemException _) {
             // The donor is unreadable, or the disk has no hard links.
@@ -219,18 +230,25 @@ final class ReleaseWriter implements Unpacking.FileWriter {
                         FileListing.fingerprint(file),
                         Optional.empty(),
                         attributes.isRegularFile() && UnixModes.isExecutable(file),
-                        false);
+                        Optional.empty());
             }
             entries.put(name, known.fingerprint());
-            origins.put(name, known.executable() ? FileListing.EXECUTABLE : "");
+            origins.put(
+                    name,
+                    known.executable()
+                            ? FileListing.EXECUTABLE
+                            : ownerOnly.contains(name) ? FileListing.OWNER_ONLY : "");
+            // The running application may have written to a linked file since the comparison.
+            String stamp = known.linkedAs().orElseGet(() -> LocalTree.stamp(attributes));
             if (attributes.isRegularFile()) {
-                stamps.put(name, LocalTree.stamp(attributes));
+                stamps.put(name, stamp);
             }
             Optional<UnixInode> inode = known.digest().flatMap(_ -> UnixInode.of(file));
-            if (inode.isPresent()) {
+            if (inode.filter(it -> stamp.equals(LocalTree.stamp(it.bytes(), it.modified())))
+                    .isPresent()) {
                 written.add(inode.get(), known.digest().orElseThrow(), known.fingerprint());
             }
-            if (!known.linked()) {
+            if (known.linkedAs().isEmpty()) {
                 unsynced.add(file);
             }
             return FileVisitResult.CONTINUE;

@@ -52,7 +52,7 @@ public final class Staging implements AutoCloseable {
     private @Nullable NameRules rules;
     private @Nullable Path groupFolder;
     private boolean kept;
-    private Optional<Unpacking.FileWriter> writer = Optional.empty();
+    private Optional<ReleaseWriter> writer = Optional.empty();
     private long reserveBytes;
     private @Nullable Reclaimer reclaimer;
 
@@ -167,8 +167,13 @@ public final class Staging implements AutoCloseable {
     }
 
     /** Sets or removes what {@link #unpack} hands the files to. */
-    void writeWith(Optional<Unpacking.FileWriter> next) {
+    void writeWith(Optional<ReleaseWriter> next) {
         writer = next;
+    }
+
+    /** Returns whether the release that is being written lets only the owner read this file. */
+    boolean isOwnerOnly(String name) {
+        return writer.filter(it -> it.ownerOnly.contains(name)).isPresent();
     }
 
     /** Writes an archive's files into a new {@link #content}. */

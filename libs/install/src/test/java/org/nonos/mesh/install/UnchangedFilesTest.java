@@ -88,24 +88,25 @@ class UnchangedFilesTest {
     }
 
     @Test
-    void unchangedCodeIsSharedAndStaysInTheOldRelease() throws Exception {
+    void anUnchangedFileIsSharedAndStaysInTheOldRelease() throws Exception {
         Path same = installNext();
         assertThat(inodeOf(same)).isEqualTo(inodeOf(first.resolve("lib/same.js")));
     }
 
     @Test
     void aRepairAlsoReachesTheOldReleasesThatShareTheFile() throws Exception {
-        Files.writeString(installNext(), "edit");
+        Files.delete(Files.writeString(installNext(), "edit"));
         byte[] archive = zip("lib/same.js=same", "main=4");
         folder.stage(Hashes.sha256(new byte[number]), () -> new CapsuleContent("app.zip", ArchiveBytes.of(archive)));
         assertThat(first.resolve("lib/same.js")).hasContent("same");
     }
 
     @Test
-    void aWriteToAFileThatMayBeDataReachesNoOtherRelease() throws Exception {
-        Path second = install("lib/same.js=same", "main=2", "state.json=0");
-        Files.writeString(second.resolve("state.json"), "1");
-        assertThat(first.resolve("state.json")).hasContent("0");
+    void aDatabaseHasOnlyOneRealPath() throws Exception {
+        String database = "shop.db=" + "SQLite format 3\0".repeat(32);
+        Path second = install(database, "main=2");
+        assertThat(inodeOf(install(database, "main=3").resolve("shop.db")))
+                .isNotEqualTo(inodeOf(second.resolve("shop.db")));
     }
 
     @ParameterizedTest
@@ -138,7 +139,8 @@ class UnchangedFilesTest {
             AtomicFolder files = new AtomicFolder(
                     followed,
                     new ReleaseFolder(followed, Optional.empty()),
-                    new AtomicFolder.Terms(_ -> false, new PersistedPaths(followed, List.of()), checked, true),
+                    new AtomicFolder.Terms(
+                            (_, _) -> false, false, new PersistedPaths(followed, List.of()), checked, true),
                     _ -> {});
             files.stage(
                     new ReadJsonBuilder()
@@ -187,8 +189,10 @@ class UnchangedFilesTest {
         Path second = install("lib.js/same.js=same");
         Path outside = Files.move(second.resolve("lib.js"), root.resolve("outside"));
         Files.createSymbolicLink(second.resolve("lib.js"), outside);
-        assertThat(inodeOf(install("lib.js/same.js=same", "main=3").resolve("lib.js/same.js")))
-                .isNotEqualTo(inodeOf(outside.resolve("same.js")));
+        Path staged = root.resolve("current.releases/3-00000000/lib.js/same.js");
+        byte[] archive = zip("lib.js/same.js=same", "main=3");
+        folder.stage(Bytes32.ZERO, () -> new CapsuleContent("app.zip", ArchiveBytes.of(archive)));
+        assertThat(inodeOf(staged)).isNotEqualTo(inodeOf(outside.resolve("same.js")));
     }
 
     @ParameterizedTest

@@ -1,26 +1,34 @@
 package org.nonos.mesh.tests.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.install.PersistedPaths;
+import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.rollout.follow.FollowDelay;
 import org.nonos.mesh.rollout.report.FollowerReport;
 
@@ -62,28 +70,167 @@ class ApplicationDataTest extends WithFakeReleases {
         return reports.getLast().reason();
     }
 
+    private FollowerReport.State lastState() {
+        node.tick();
+        return reports.getLast().state();
+    }
+
     @Test
-    void aRepairRestoresTheCodeAndReportsTheData() throws Exception {
-        install("1");
+    void everythingComesThroughReleasesUndosRollbacksAndRepairs() throws Exception {
+        String first = install("1");
+        install("2");
         takeOrders(out());
-        write(out(), "main.js=damaged");
+        write(out(), "app.log.2027-01-08=line");
+        write(out(), "node_modules/a/index.js=1");
+        Files.createSymbolicLink(out().resolve("public"), out().toRealPath().resolve("uploads"));
+        point(first);
         succeeds(NONE);
         assertHasOrders();
-        assertThat(content()).contains("main.js=1", "shop.db-wal=more");
-        assertThat(lastReason())
-                .contains("holds data", "--persist shop.db --persist uploads/")
-                .doesNotContain("photo");
-        assertThat(reports.getLast().state()).isEqualTo(FollowerReport.State.CURRENT);
+        assertThat(lastState()).isEqualTo(FollowerReport.State.CURRENT);
+
+        release("main.js=bad", DATABASE);
+        assertThat(fails(NONE)).contains("started again");
+        install("3");
+        Files.delete(out().resolve("main.js"));
+        succeeds(NONE);
+        assertHasOrders();
+        assertThat(content()).contains("app.log.2027-01-08=line", "main.js=3", "node_modules/a/index.js=1");
+        assertThat(out().resolve("public").toRealPath())
+                .isEqualTo(out().resolve("uploads").toRealPath());
+        assertThat(out().resolve("shop.db").toRealPath().resolveSibling("shop.db-wal"))
+                .hasContent("more");
+        assertThat(lastState()).isEqualTo(FollowerReport.State.CURRENT);
+    }
+
+    @Test
+    void whatTheApplicationHasDeletedDoesNotReturnWithAnUndo() throws Exception {
+        String first = install("1");
+        write(out(), "uploads/secret=1");
+        write(out(), "cache/page=1");
+        install("2");
+        Files.delete(out().resolve("uploads/secret"));
+        FileTrees.delete(out().resolve("cache"));
+        succeeds(NONE);
+        point(first);
+        succeeds(NONE);
+        assertThat(out().toFile().list()).containsOnly("main.js", "shop.db", "uploads");
+        assertThat(content()).doesNotContain("secret");
+    }
+
+    @Test
+    void aProgramThatStillRunsInTheOldFolderLosesNothing() throws Exception {
+        install("1");
+        Path old = out().toRealPath();
+        write(old, "app.log=monday");
+        write(old, "state.json=1");
+        write(old, "mail/1=first");
+        install("2");
+        Files.move(old.resolve("app.log"), old.resolve("app.log.1"));
+        write(old, "app.log=tuesday");
+        write(old, "state.tmp=2");
+        write(old, "mail/2=second");
+        write(old, "uploads/late=photo");
+        succeeds(NONE);
+        Files.move(old.resolve("state.tmp"), old.resolve("state.json"), StandardCopyOption.ATOMIC_MOVE);
+        succeeds(NONE);
+        assertThat(content())
+                .contains(
+                        "app.log=tuesday app.log.1=monday mail/1=first mail/2=second",
+                        "state.json=2",
+                        "uploads/late=photo")
+                .doesNotContain("state.tmp");
+        assertThat(lastReason()).isEmpty();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFileThatTheOldProgramSavesAsItStopsReachesTheNewOneDuringTheHook() throws Exception {
+        install("1");
+        Path old = out().toRealPath();
+        write(old, "state.json=1");
+        afterHook = _ -> {
+            write(old, "state.tmp=2");
+            Files.move(old.resolve("state.tmp"), old.resolve("state.json"), StandardCopyOption.ATOMIC_MOVE);
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(out().resolve("state.json")).hasContent("2"));
+        };
+        install("2");
+    }
+
+    @Test
+    void aServerIsNotCurrentWhileTwoProgramsHaveWrittenTheSamePath() throws Exception {
+        install("1");
+        Path old = out().toRealPath();
+        install("2");
+        write(old, "state.json=old");
+        write(out(), "state.json=new");
+        assertThat(fails(NONE)).contains("lacks data", old.getFileName().toString(), "state.json");
+        assertThat(lastState()).isEqualTo(FollowerReport.State.FAILED);
+        assertThat(content(work)).contains("state.json=old", "state.json=new");
+
+        Files.delete(old.resolve("state.json"));
+        succeeds(NONE);
+        assertThat(lastState()).isEqualTo(FollowerReport.State.CURRENT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"WAL", "DELETE"})
+    @Tag("slow")
+    void aDatabaseThatIsOpenDuringTheSwitchesLosesNoRow(String journal) throws Exception {
+        String first = release("main.js=1", "other=1");
+        succeeds(NONE);
+        String url = "jdbc:sqlite:" + out().resolve("orders.db");
+        try (Connection early = DriverManager.getConnection(url);
+                Statement old = early.createStatement()) {
+            old.execute("PRAGMA journal_mode=" + journal);
+            old.execute("CREATE TABLE orders (n)");
+            for (String next : List.of(release("main.js=2"), first, release("main.js=3"))) {
+                point(next);
+                succeeds(NONE);
+                old.execute("INSERT INTO orders VALUES (1)");
+                try (Connection late = DriverManager.getConnection(url);
+                        Statement fresh = late.createStatement()) {
+                    fresh.execute("INSERT INTO orders VALUES (10)");
+                }
+            }
+        }
+        try (Connection last = DriverManager.getConnection(url);
+                Statement query = last.createStatement();
+                ResultSet sum = query.executeQuery("SELECT sum(n) FROM orders")) {
+            assertThat(sum.getInt(1)).isEqualTo(33);
+        }
+        assertThat(notes).anyMatch(it -> it.contains("orders.db stays in"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void aCrashDuringTheSwitchLosesNothing(int step) throws Exception {
+        install("1");
+        takeOrders(out());
+        write(out(), "mail/1=first");
+        release("main.js=2", DATABASE, "uploads/.gitkeep=");
+        AtomicInteger steps = new AtomicInteger();
+        beforeStep = () -> {
+            if (steps.incrementAndGet() == step) {
+                throw new IllegalStateException("crash");
+            }
+        };
+        assertThatThrownBy(() -> succeeds(NONE)).hasMessage("crash");
+        assertHasOrders();
+        succeeds(NONE);
+        assertHasOrders();
+        assertThat(content()).contains("mail/1=first", "main.js=2");
     }
 
     @Test
     @Tag("slow")
-    void aReleaseWaitsUntilTheDataIsPersistedAndThenNothingIsLost() throws Exception {
+    void aChangedDatabaseOfTheReleaseCanBePersistedLater() throws Exception {
         install("1");
         takeOrders(out());
-        release("main.js=2", DATABASE, "uploads/.gitkeep=");
-        assertThat(fails(NONE)).contains("would leave the data", "--persist shop.db --persist uploads/");
-        assertThat(content()).contains("main.js=1");
+        install("1b");
+        release("main.js=2", DATABASE + "another seed", "uploads/.gitkeep=");
+        assertThat(fails(NONE)).contains("other content", "--persist shop.db");
+        assertThat(content()).contains("main.js=1b");
 
         persisted = List.of("shop.db", "uploads/");
         succeeds(NONE);
@@ -105,15 +252,6 @@ class ApplicationDataTest extends WithFakeReleases {
         assertThat(Files.readSymbolicLink(out().resolve("shop.db"))).isRelative();
     }
 
-    @Test
-    void dataThatAppearsDuringTheDownloadStopsTheSwitch() throws Exception {
-        install("1");
-        check = Optional.of(_ -> takeOrders(out()));
-        release("main.js=2");
-        assertThat(fails(NONE)).contains("would leave the data");
-        assertHasOrders();
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theFirstReleaseSeedsThePathsAndNoCheckSeesLiveData(boolean withProof) throws Exception {
@@ -133,45 +271,30 @@ class ApplicationDataTest extends WithFakeReleases {
     }
 
     @Test
-    void aDatabaseThatTheCheckHasMadeIsDataOnceItChanges() throws Exception {
-        check = Optional.of(run -> write(run.folder().orElseThrow(), "made.db=empty"));
+    void whatTheCheckHasMadeBelongsToTheApplicationOnceItChanges() throws Exception {
+        check = Optional.of(run -> {
+            write(run.folder().orElseThrow(), "made/state=empty");
+            Files.copy(
+                    run.folder().orElseThrow().resolve("main.js"),
+                    run.folder().orElseThrow().resolve("made/built"));
+        });
         install("1");
+        write(out(), "made/state=mine");
         install("2");
-        Files.setLastModifiedTime(
-                out().resolve("made.db"), FileTime.from(Instant.now().plusSeconds(1)));
-        release("main.js=3");
-        assertThat(fails(NONE)).contains("--persist made.db");
+        install("3");
+        assertThat(content()).contains("made/built=3 made/state=mine");
     }
 
     @Test
-    void anUndoIsNotHeldUpButNamesTheDataThatStays() throws Exception {
+    void anUndoIsNotHeldUpButFailsWhileAChangedFileStaysBehind() throws Exception {
         String first = install("1");
         install("2");
-        takeOrders(out());
+        write(out(), "main.js=mine");
         Path second = out().toRealPath();
         point(first);
-        succeeds(NONE);
+        assertThat(fails(NONE)).contains("lacks data", second.getFileName().toString());
         assertThat(content()).contains("main.js=1");
-        assertThat(lastReason()).contains("lacks the data", second.getFileName().toString());
-        persisted = List.of("shop.db", "uploads/");
-        succeeds(NONE);
-        assertHasOrders();
-    }
-
-    @Test
-    @Tag("slow")
-    void theWarningAboutStrandedDataOutlastsLaterReleases() throws Exception {
-        // Other tests start nodes through a folder named app, which would count as a use of the old release.
-        outName = "stranded";
-        String first = install("1");
-        install("2");
-        takeOrders(out());
-        point(first);
-        succeeds(NONE);
-        install("3");
-        install("4");
-        install("5");
-        assertThat(lastReason()).contains("lacks the data");
+        assertThat(second.resolve("main.js")).hasContent("mine");
     }
 
     @ParameterizedTest
@@ -196,15 +319,13 @@ class ApplicationDataTest extends WithFakeReleases {
     }
 
     @Test
-    void aRepairOfCodeStaysOnShowAndAnExecutableBitMakesNoCode() throws Exception {
-        release("config.php=1", "*notes.json=1");
-        succeeds(NONE);
+    void underARequiredProofAChangeIsSetAsideAndReported() throws Exception {
+        release("config.php=1", "main=1");
+        succeeds(KEY);
         write(out(), "config.php=mine");
-        succeeds(NONE);
-        assertThat(lastReason()).contains("undone changes to config.php", "/kept/");
-        write(out(), "*notes.json=mine");
-        succeeds(NONE);
-        assertThat(content()).isEqualTo("config.php=1 *notes.json=mine");
+        assertThat(fails(KEY)).contains("undone changes to config.php", "/kept/");
+        assertThat(content()).isEqualTo("config.php=1 main=1");
+        assertThat(content(work)).contains("config.php=mine");
     }
 
     @Test
@@ -227,7 +348,7 @@ class ApplicationDataTest extends WithFakeReleases {
         Files.delete(out().resolve("state.json"));
         write(out(), "state.json=new");
         release("main.js=2");
-        assertThat(fails(NONE)).contains("has data at that path too");
+        assertThat(fails(NONE)).contains("data at a persisted path");
         assertThat(content(work)).contains("app.data/state.json=old", "state.json=new");
     }
 
@@ -236,10 +357,14 @@ class ApplicationDataTest extends WithFakeReleases {
         takeOrders(out());
         write(out(), "old.js=1");
         release("main.js=1");
-        assertThat(fails(NONE)).contains("--persist shop.db");
-        persisted = List.of("shop.db", "uploads/");
+        try (FileChannel open = FileChannel.open(out().resolve("shop.db"), StandardOpenOption.WRITE);
+                FileLock _ = open.lock()) {
+            assertThat(fails(NONE)).contains("stop the application");
+        }
         succeeds(NONE);
+        FileTrees.delete(work.resolve("app.before-mesh-1"));
         assertHasOrders();
+        assertThat(out().resolve("shop.db-wal")).hasContent("more");
     }
 
     @Test

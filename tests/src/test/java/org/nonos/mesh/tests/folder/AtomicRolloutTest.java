@@ -224,15 +224,14 @@ class AtomicRolloutTest extends WithFakeReleases {
     }
 
     @Test
-    void editedCodeAndLogsDoNotBlockTheNextReleaseAndAreKept() throws Exception {
+    void logsComeAlongAndForeignFoldersStay() throws Exception {
         install("main.js=1");
-        write(out(), "main.js=hotfix");
         write(out(), "app.log=line");
         write(work, "app.releases/7-0123abcd/main=foreign");
         install("main.js=2");
         install("main.js=3");
-        assertThat(content()).isEqualTo("main.js=3");
-        assertThat(content(work)).contains("main.js=hotfix", "app.log=line", "7-0123abcd/main=foreign");
+        assertThat(content()).isEqualTo("app.log=line main.js=3");
+        assertThat(content(work)).contains("7-0123abcd/main=foreign");
     }
 
     @ParameterizedTest
@@ -248,11 +247,11 @@ class AtomicRolloutTest extends WithFakeReleases {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anUndoDownloadsOnlyIfThePreviousFolderWasEdited(boolean edited) throws Exception {
+    void anUndoDownloadsOnlyIfThePreviousFolderLacksAFile(boolean damaged) throws Exception {
         String first = release("a.js=1", "b=1");
         succeeds(NONE);
-        if (edited) {
-            write(out(), "a.js=edited");
+        if (damaged) {
+            Files.delete(out().resolve("a.js"));
         }
         String second = release("a.js=2", "b=2");
         succeeds(NONE);
@@ -264,8 +263,8 @@ class AtomicRolloutTest extends WithFakeReleases {
         }
 
         assertThat(hooked).containsExactly("a.js=1 b=1", "a.js=2 b=2", "a.js=1 b=1", "a.js=2 b=2");
-        assertThat(downloads).hasValue(edited ? 1 : 0);
-        assertThat(releaseFolders()).hasSize(edited ? 3 : 2);
+        assertThat(downloads).hasValue(damaged ? 1 : 0);
+        assertThat(releaseFolders()).hasSize(damaged ? 3 : 2);
     }
 
     @Test

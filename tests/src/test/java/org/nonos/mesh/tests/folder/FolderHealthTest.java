@@ -66,8 +66,8 @@ class FolderHealthTest extends WithFakeReleases {
         assertThat(fails(required))
                 .startsWith("the command of --health ended with status 7, so the previous release was put back");
 
-        assertThat(hooked)
-                .containsExactly("main=old", "main=new", required.isEmpty() ? "app.log=started main=old" : "main=old");
+        String log = required.isEmpty() ? "app.log=started " : "";
+        assertThat(hooked).containsExactly("main=old", log + "main=new", log + "main=old");
     }
 
     @ParameterizedTest

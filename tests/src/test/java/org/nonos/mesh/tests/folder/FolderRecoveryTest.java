@@ -89,17 +89,22 @@ class FolderRecoveryTest extends WithFakeReleases {
         assertThat(hooked).hasSize(3);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aRollbackStartsTheCodeOfTheRelease(boolean withProof) throws Exception {
-        List<String> required = withProof ? KEY : NONE;
+    @Test
+    void aRollbackStartsOnlyWhatTheProofCovers() throws Exception {
         release("*main=1");
-        succeeds(required);
-        write(out(), "*main=edited");
-        write(out(), "app.log=line");
+        succeeds(KEY);
+        Path first = out().toRealPath();
+        UpdateHook start = afterHook;
+        afterHook = run -> {
+            if (content().contains("bad")) {
+                write(first, "*main=edited");
+                write(first, "app.log=line");
+            }
+            start.run(run);
+        };
         release("main=bad");
-        assertThat(fails(required)).contains("started again");
-        assertThat(hooked).containsExactly("*main=1", "main=bad", withProof ? "*main=1" : "app.log=line *main=1");
+        assertThat(fails(KEY)).contains("started again");
+        assertThat(hooked).containsExactly("*main=1", "main=bad", "*main=1");
         assertThat(content(work)).contains("main=edited", "app.log=line");
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,32 +99,36 @@ class InstallerCasesTest extends WithFakeReleases {
         assertThat(content()).isEqualTo("a=1 d/b=1");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"d/main.js=edited", "d/main.js="})
-    void damagedCodeIsSavedAsideAndRepaired(String damage) throws Exception {
-        install("d/main.js=1");
-        write(out(), damage);
-        write(out(), "app.log=line");
+    @Test
+    void aFileThatHasDecayedIsSavedAsideAndRepaired() throws Exception {
+        install("d/main.js=1", "other=1");
+        Path file = out().resolve("d/main.js");
+        FileTime time = Files.getLastModifiedTime(file);
+        Files.setLastModifiedTime(Files.writeString(file, "?"), time);
+        Files.delete(out().resolve("other"));
         write(out(), "photo=mine");
-        install("d/main.js=1");
-        assertThat(content()).isEqualTo("app.log=line d/main.js=1 photo=mine");
-        assertThat(content(work)).containsPattern("/kept/[^ ]*/" + damage);
+        install("d/main.js=1", "other=1");
+        assertThat(content()).isEqualTo("d/main.js=1 other=1 photo=mine");
+        assertThat(content(work)).containsPattern("/kept/[^ ]*/d/main.js=[?]");
         assertThat(hooked).hasSize(declared ? 0 : 1);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d/state=edited", "d=edited", "d/state/x=edited", "d/added=mine"})
-    void whatMayBeDataStaysAndKeepsTheNextReleaseOut(String written) throws Exception {
-        install("d/state=1", "main.js=1");
-        if (!written.contains("added")) {
-            FileTrees.delete(out().resolve("d"));
-        }
+    @ValueSource(strings = {"d/page.html=edited", "d=edited", "d/page.html/x=edited"})
+    void aChangedFileComesAlongUntilAReleaseChangesItToo(String written) throws Exception {
+        install("d/page.html=1", "main.js=1");
+        FileTrees.delete(out().resolve("d"));
         write(out(), written);
-        write(out(), "main.js=damaged");
-        install("d/state=1", "main.js=1");
-        assertThat(notes).anyMatch(it -> it.contains("holds data"));
-        assertThatThrownBy(() -> install("d/state=1", "main.js=2")).hasMessageContaining("would leave the data");
-        assertThat(content()).contains(written, "main.js=1");
+        install("d/page.html=1", "main.js=1");
+        assertThat(notes).anyMatch(it -> it.contains("were changed here"));
+        install("d/page.html=1", "main.js=2");
+        assertThat(content()).isEqualTo(written + " main.js=2");
+
+        assertThatThrownBy(() -> install("d/page.html=2", "main.js=3")).hasMessageContaining("other content");
+        assertThat(content()).isEqualTo(written + " main.js=2");
+        FileTrees.delete(out().resolve("d"));
+        install("d/page.html=2", "main.js=3");
+        assertThat(content()).isEqualTo("d/page.html=2 main.js=3");
     }
 
     @Test
@@ -140,7 +145,7 @@ class InstallerCasesTest extends WithFakeReleases {
 
     @Test
     @Tag("slow")
-    void oldReleasesAreDeletedButTheirLogsAndForeignFoldersAreNot() throws Exception {
+    void oldReleasesAreDeletedButTheApplicationsFilesAndForeignFoldersAreNot() throws Exception {
         Files.createDirectories(work.resolve("current.releases/1-00000000"));
         for (int version = 1; version <= 110; version++) {
             install("a=" + version);
@@ -148,8 +153,8 @@ class InstallerCasesTest extends WithFakeReleases {
                 write(out(), "app.log=line");
             }
         }
-        assertThat(content()).isEqualTo("a=110");
-        assertThat(content(work)).containsPattern("/kept/[^ ]*/app.log=line");
+        assertThat(content()).isEqualTo("a=110 app.log=line");
+        assertThat(content(work)).doesNotContain("/kept/");
         assertThat(work.resolve("current.releases").toFile().list())
                 .hasSize(103)
                 .contains("1-00000000");

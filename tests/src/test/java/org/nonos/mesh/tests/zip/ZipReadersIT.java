@@ -177,7 +177,7 @@ class ZipReadersIT {
         try (FollowedFolder followed = new FollowedFolder(folder, InstantSource.system(), _ -> {})) {
             ReleaseFolder release = new ReleaseFolder(followed, Optional.empty());
             release.stage(label, source);
-            release.commit();
+            release.commit(false);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.follow.RunningHooks;
 import org.nonos.mesh.ctl.job.FirstRounds;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobFolder;
@@ -34,6 +35,7 @@ final class RunJobsCommand implements Callable<Integer> {
         JobThreads jobs = new JobThreads(folder, this::run);
         FirstRounds firstRounds = new FirstRounds(folder, OwnCommand.words());
         Runtime.getRuntime().addShutdownHook(new Thread(firstRounds::close));
+        RunningHooks.awaitAtExit();
         // A node that is killed cannot end this process.
         Optional<ProcessHandle> parent = ProcessHandle.current().parent();
         Polling clock = new Polling();

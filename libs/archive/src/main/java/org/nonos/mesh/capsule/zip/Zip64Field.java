@@ -1,6 +1,7 @@
 package org.nonos.mesh.capsule.zip;
 
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /** Reads the extra field that holds the sizes and positions that do not fit into 32 bits (APPNOTE §4.5.3). */
 final class Zip64Field {
@@ -18,16 +19,8 @@ final class Zip64Field {
 
     /** Searches the extra fields that remain in the buffer. */
     static Zip64Field in(ByteBuffer extra) {
-        while (extra.remaining() >= Integer.BYTES) {
-            int id = extra.getChar();
-            int length = extra.getChar();
-            int end = Math.min(extra.limit(), extra.position() + length);
-            if (id == ID) {
-                return new Zip64Field(extra.limit(end), true);
-            }
-            extra.position(end);
-        }
-        return new Zip64Field(extra.position(extra.limit()), false);
+        Optional<ByteBuffer> field = ExtraFields.find(extra, ID);
+        return new Zip64Field(field.orElseGet(() -> ByteBuffer.allocate(0)), field.isPresent());
     }
 
     boolean isPresent() {

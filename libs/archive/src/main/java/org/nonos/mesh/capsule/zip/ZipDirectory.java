@@ -129,7 +129,8 @@ record ZipDirectory(
         int nameBytes = fixed.getChar(28);
         int mode = fixed.get(5) == MADE_ON_UNIX ? fixed.getChar(40) : 0;
         String name = ZipNames.decode(rest, nameBytes, flags);
-        String slashed = fixed.get(5) == MADE_ON_DOS ? ZipNames.withSlashes(name) : name;
+        String meant = ZipNames.inUnicode(rest, nameBytes, flags).orElse(name);
+        String slashed = fixed.get(5) == MADE_ON_DOS ? ZipNames.withSlashes(meant) : meant;
         String copyOf = ZipLinks.marker(rest.position(nameBytes));
         Zip64Field wide = Zip64Field.in(rest.position(nameBytes));
         long bytes = wide.widen(fixed.getInt(24));
@@ -158,6 +159,7 @@ record ZipDirectory(
                 (mode & FILE_TYPE) == SYMBOLIC_LINK,
                 ZipNames.path(slashed),
                 (mode & EXECUTABLE) != 0,
+                (mode & (ZipMember.OWNER_ONLY_MARK | 0077)) == ZipMember.OWNER_ONLY_MARK,
                 fixed.getInt(16),
                 copyOf);
         return new Listing(at, member, fault);

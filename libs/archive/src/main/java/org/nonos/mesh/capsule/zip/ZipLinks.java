@@ -31,16 +31,9 @@ public final class ZipLinks {
 
     /** Returns the marker's text among the extra fields that remain in the buffer, or an empty string. */
     static String marker(ByteBuffer extra) {
-        int at = extra.position();
-        while (at + Integer.BYTES <= extra.limit()) {
-            int start = at + Integer.BYTES;
-            int length = Math.min(extra.getChar(at + Character.BYTES), extra.limit() - start);
-            if (extra.getChar(at) == MARKER_FIELD) {
-                return new String(extra.array(), extra.arrayOffset() + start, length, UTF_8);
-            }
-            at = start + length;
-        }
-        return "";
+        return ExtraFields.find(extra, MARKER_FIELD)
+                .map(it -> UTF_8.decode(it).toString())
+                .orElse("");
     }
 
     /** Returns whether the archive is a published folder whose links have no copies. */

@@ -15,7 +15,8 @@ import org.nonos.mesh.protocol.wire.Decoded;
  * @param nextAt the position of the next record
  * @param link whether it is a symbolic link, whose content is its target's name
  * @param path is the name that {@link ZipNames} makes of it, such as {@code a/b}; a folder's path is empty or ends in a slash
- * @param executable whether its owner may execute it; no other part of a stranger's mode is used
+ * @param executable whether its owner may execute it
+ * @param ownerOnly whether its mode has the {@link #OWNER_ONLY_MARK}; no other part of a stranger's mode is used
  * @param crc is the CRC-32 of its expanded content
  * @param copyOf is the target of the link that this copy claims to stand for, or empty; see {@link ZipLinks}
  */
@@ -29,8 +30,12 @@ public record ZipMember(
         boolean link,
         String path,
         boolean executable,
+        boolean ownerOnly,
         int crc,
         String copyOf) {
+
+    /** The sticky bit says that a private mode was chosen, because some tools give such a mode to every file. */
+    public static final int OWNER_ONLY_MARK = 01000;
 
     static final int HEADER_SIGNATURE = 0x04034b50;
     static final int HEADER_BYTES = 30;

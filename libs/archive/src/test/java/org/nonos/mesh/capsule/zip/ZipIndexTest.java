@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipOutputStream;
@@ -62,6 +64,31 @@ class ZipIndexTest {
 
         assertThat(index.at(path)).map(ZipMember::name).contains(name);
         assertThat(index.find(name)).map(ZipMember::path).contains(path);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    void aUnicodePathFieldCountsIfItBelongsToTheName(int error, boolean counts) throws IOException {
+        String name = "\u043e\u0442\u0447\u0451\u0442.txt";
+        Charset codePage = Charset.forName("IBM866");
+        CRC32 crc = new CRC32();
+        crc.update(name.getBytes(codePage));
+        byte[] text = name.getBytes(UTF_8);
+        ZipEntry entry = new ZipEntry(name);
+        entry.setExtra(ByteBuffer.allocate(9 + text.length)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putShort((short) 0x7075)
+                .putShort((short) (5 + text.length))
+                .put((byte) 1)
+                .putInt((int) crc.getValue() + error)
+                .put(text)
+                .array());
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes, codePage)) {
+            zip.putNextEntry(entry);
+        }
+
+        assertThat(findFile(bytes.toByteArray(), name).isPresent()).isEqualTo(counts);
     }
 
     @Test

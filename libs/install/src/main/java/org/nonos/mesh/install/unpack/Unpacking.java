@@ -4,8 +4,11 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
@@ -306,13 +310,22 @@ public final class Unpacking {
                 .toList();
     }
 
+    /** Creates the empty file. One that only its owner may read has that mode from the first moment. */
+    public static OutputStream create(ZipMember file, Path path) throws IOException {
+        return Channels.newOutputStream(Files.newByteChannel(
+                path,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                UnixModes.initial(path, file.ownerOnly() ? (file.executable() ? 0700 : 0600) : 0666)));
+    }
+
     private void write(ZipMember file, Path path, boolean secret) throws IOException {
-        try (InputStream in = file.openChecked(archive)) {
-            Files.copy(in, path);
+        try (InputStream in = file.openChecked(archive);
+                OutputStream out = create(file, path)) {
+            in.transferTo(out);
         }
         if (secret) {
             PrivateFiles.restrict(path, file.executable());
-        } else if (file.executable()) {
+        } else if (file.executable() && !file.ownerOnly()) {
             UnixModes.makeExecutable(path);
         }
     }

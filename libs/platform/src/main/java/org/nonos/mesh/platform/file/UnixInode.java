@@ -18,7 +18,15 @@ import java.util.Optional;
  * @param mode has the permission bits, including setuid and setgid
  */
 public record UnixInode(
-        long number, Instant changed, boolean regular, long bytes, int mode, int user, int group, int links) {
+        long number,
+        Instant changed,
+        FileTime modified,
+        boolean regular,
+        long bytes,
+        int mode,
+        int user,
+        int group,
+        int links) {
 
     private static final int TYPE_BITS = 0170000;
     private static final int REGULAR = 0100000;
@@ -27,7 +35,8 @@ public record UnixInode(
     public static Optional<UnixInode> of(Path path) {
         Map<String, Object> read;
         try {
-            read = Files.readAttributes(path, "unix:ino,ctime,mode,size,uid,gid,nlink", NOFOLLOW_LINKS);
+            read = Files.readAttributes(
+                    path, "unix:ino,ctime,lastModifiedTime,mode,size,uid,gid,nlink", NOFOLLOW_LINKS);
         } catch (IOException | UnsupportedOperationException _) {
             return Optional.empty();
         }
@@ -35,6 +44,7 @@ public record UnixInode(
         return Optional.of(new UnixInode(
                 number(read, "ino").longValue(),
                 ((FileTime) Objects.requireNonNull(read.get("ctime"))).toInstant(),
+                (FileTime) Objects.requireNonNull(read.get("lastModifiedTime")),
                 (mode & TYPE_BITS) == REGULAR,
                 number(read, "size").longValue(),
                 mode & ~TYPE_BITS,

@@ -98,7 +98,9 @@ public final class SystemdUserService implements UserService {
                 Environment=SOVEREIGN_MESH_SUPERVISED=true
                 # Java's status after SIGTERM.
                 SuccessExitStatus=143
-                TimeoutStopSec=30
+                # A stop lets a running --exec end, because it may be migrating data.
+                KillMode=mixed
+                TimeoutStopSec=1h
                 # Kept follows write files as the shell that installed this service would. The data folder is private anyway.
                 UMask=%04o
                 NoNewPrivileges=yes

@@ -14,11 +14,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.platform.file.FileLocks;
+import org.nonos.mesh.platform.file.UnixInode;
 
 /** Finds the folders that running programs use. It sees only the processes that Linux shows to this user, and none on other systems. */
 public final class OpenFiles {
@@ -71,6 +74,36 @@ public final class OpenFiles {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             return FileLocks.tryLock(channel).isEmpty();
         } catch (AccessDeniedException _) {
+            return false;
+        }
+    }
+
+    /** Returns the files below a folder that a process is seen to have open for writing, each with whether that process has locked it. */
+    public static Map<Path, Boolean> writtenBelow(Path folder) throws IOException {
+        String prefix = folder.toRealPath() + "/";
+        Map<Path, Boolean> files = new TreeMap<>();
+        for (Path process : children(PROCESSES, "[0-9]*")) {
+            for (Path descriptor : children(process.resolve("fd"), "*")) {
+                String target = targetOf(descriptor);
+                // The mode of a descriptor's link says how the file was opened.
+                if (target.startsWith(prefix)
+                        && UnixInode.of(descriptor)
+                                .filter(it -> (it.mode() & 0200) != 0)
+                                .isPresent()) {
+                    files.merge(
+                            folder.resolve(target.substring(prefix.length())),
+                            holdsLock(process.resolve("fdinfo").resolve(descriptor.getFileName())),
+                            Boolean::logicalOr);
+                }
+            }
+        }
+        return files;
+    }
+
+    private static boolean holdsLock(Path descriptorInfo) {
+        try {
+            return Files.readString(descriptorInfo).contains("\nlock:");
+        } catch (IOException _) {
             return false;
         }
     }

@@ -11,7 +11,8 @@ public record LabelName(Label label, Petname zone) {
     /** Reads a name in either case. A refusal does not repeat the text, which may be a link. */
     public static Decoded<LabelName> parse(String typed) {
         String[] parts = TypedText.line(typed).replaceFirst("(?i)\\.mesh$", "").split("\\.", -1);
-        if (parts.length != 2 || !Petname.parse(parts[1]).isOk()) {
+        // The zone's own refusal explains an underscore, which people type in both parts.
+        if (parts.length != 2 || !Petname.parse(parts[1].replace('_', '-')).isOk()) {
             return Decoded.refused(
                     "bad-label-name",
                     "write LABEL.ZONE, as in stable.shop, where ZONE is a short name; mesh name add gives a link such a name");

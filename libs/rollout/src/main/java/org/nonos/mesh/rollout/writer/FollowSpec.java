@@ -157,7 +157,8 @@ public record FollowSpec(
                 replica);
     }
 
-    private static String typed(FollowDelay delay) {
+    /** Returns a delay as a request gives it. */
+    public static String typed(FollowDelay delay) {
         return LongStream.of(delay.minMillis(), delay.maxMillis())
                 .distinct()
                 .mapToObj(FollowSpec::inLargestUnit)

@@ -16,7 +16,7 @@ import tools.jackson.databind.util.StdConverter;
 /** Writes requests and replies as JSON. Only the permitted types of our sealed interfaces can be named in a message. */
 public final class WriterCodec {
     /** Raise this number whenever a message changes, including the rollout's records in it. */
-    public static final int VERSION = 5;
+    public static final int VERSION = 6;
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .addMixIn(WriterMessage.class, Tagged.class)

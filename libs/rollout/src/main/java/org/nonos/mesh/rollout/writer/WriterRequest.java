@@ -68,8 +68,12 @@ public sealed interface WriterRequest extends WriterMessage {
      */
     record Checked(long asked, Optional<String> problem) implements WriterRequest {}
 
-    /** Replaces the warning that the folder's reports carry while its release runs. */
-    record Warn(Optional<String> sentence) implements WriterRequest {}
+    /**
+     * Replaces the warning that the folder's reports carry while its release runs.
+     *
+     * @param failing whether the follow must not count as current
+     */
+    record Warn(Optional<String> sentence, boolean failing) implements WriterRequest {}
 
     /** Reads the label now. The status shows a failure. */
     record LookUp(boolean expectsNoNews) implements WriterRequest {}

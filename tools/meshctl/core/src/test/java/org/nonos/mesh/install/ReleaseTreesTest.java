@@ -95,7 +95,7 @@ class ReleaseTreesTest {
 
     private void install(String tree) throws Exception {
         stage(tree);
-        assertThat(release.commit().kept()).isEmpty();
+        assertThat(release.commit(false).kept()).isEmpty();
         assertThat(describe(live)).isEqualTo(tree);
         assertThat(release.verify(true)).isTrue();
     }
@@ -124,7 +124,7 @@ class ReleaseTreesTest {
             install("a/f=1 b>../outside");
             stage("a>../outside b/f=2");
             stepsToCrash = step;
-            assertThatThrownBy(release::commit).hasMessage("crash");
+            assertThatThrownBy(() -> release.commit(false)).hasMessage("crash");
             if (FileTrees.isRealFolder(live.resolve("a"))) {
                 build(live, "a/__pycache__/f.pyc=late");
             }
@@ -182,7 +182,7 @@ class ReleaseTreesTest {
         stage("__pycache__/m.pyc=1 m.py=1");
         build(release.candidate().orElseThrow(), "__pycache__/m.pyc=2 logs/a=1 up>..");
         assertThat(release.isCandidateIntact()).isTrue();
-        release.commit();
+        release.commit(false);
         assertThat(describe(live)).isEqualTo("m.py=1");
 
         stage("m.py=2");

@@ -14,6 +14,7 @@ import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.install.InstallFailure;
+import org.nonos.mesh.install.ReleaseFiles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.rollout.Release;
 import org.nonos.mesh.rollout.RolloutFailure;
@@ -59,7 +60,7 @@ final class FolderHost {
     private final ServiceWatch watch;
     private RolloutState latest;
     private boolean switched;
-    private Optional<String> told = Optional.empty();
+    private Optional<ReleaseFiles.Warning> told = Optional.empty();
 
     /** @param release whether the folder follows capsules, and not a shared folder */
     FolderHost(FolderRollout rollout, FolderRollout.Parts parts, boolean release, RolloutState state)
@@ -104,14 +105,25 @@ final class FolderHost {
     }
 
     Optional<String> warning() {
-        return installer.warning();
+        return installer.warning().map(ReleaseFiles.Warning::sentence);
     }
 
     private void tellWarning() {
-        if (!warning().equals(told)) {
-            told = warning();
-            node.tell(new WriterRequest.Warn(told));
+        if (!installer.warning().equals(told)) {
+            told = installer.warning();
+            node.tell(new WriterRequest.Warn(
+                    warning(), told.filter(ReleaseFiles.Warning::dataLeft).isPresent()));
         }
+    }
+
+    /** The hook has usually ended the program that ran in the replaced release. */
+    private void collect() {
+        try {
+            installer.collect();
+        } catch (IOException | InstallFailure _) {
+            // This failure is not the release's fault, and the next check of the folder reports it.
+        }
+        tellWarning();
     }
 
     private long takeSteps() throws IOException, InterruptedException {
@@ -170,6 +182,7 @@ final class FolderHost {
 
     void switchTo(Release next) {
         run(() -> installer.switchTo(next));
+        tellWarning();
         switched = true;
         store(latest);
     }
@@ -251,7 +264,7 @@ final class FolderHost {
             starts.begin(present.get());
         }
         try {
-            hooks.exec(present, rollback, () -> hasCheckedSuccessor(present));
+            hooks.exec(present, rollback, () -> hasCheckedSuccessor(present), this::collect);
         } catch (HookFailure | InterruptedException e) {
             // An interrupt means that the operator replaces or ends the job, which says nothing against the release.
             starts.clear();

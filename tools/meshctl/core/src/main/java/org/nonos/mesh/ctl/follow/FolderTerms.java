@@ -15,7 +15,7 @@ import org.nonos.mesh.rollout.writer.FollowSpec;
  * @param every how often the label is read, or zero if the pauses adapt
  * @param dropRequirement whether the folder is to forget its earlier requirement
  * @param unpack whether each release is a ZIP file that is unpacked
- * @param ignored matches the paths that are not data, and that may lie beside a release although a proof is required
+ * @param ignored matches the paths that are not carried to the next release, and that may lie beside a release although a proof is required
  * @param persisted holds the paths that the application keeps through all releases
  */
 public record FolderTerms(
@@ -54,9 +54,9 @@ public record FolderTerms(
         return spec.terms().required();
     }
 
-    /** Returns whether {@link #ignored} matches the file, or a folder above it. */
-    boolean ignoresFile(String path) {
-        return ignored.test(path, false)
+    /** Returns whether {@link #ignored} matches the path, or a folder above it. */
+    boolean ignores(String path, boolean isFolder) {
+        return ignored.test(path, isFolder)
                 || IntStream.range(0, path.length())
                         .anyMatch(end -> path.charAt(end) == '/' && ignored.test(path.substring(0, end), true));
     }

@@ -58,22 +58,27 @@ final class HookRunner {
      *
      * @param release is empty for a folder that was installed by hand
      * @param rollback whether the folder has just been put back
+     * @param afterCommand runs between {@code --exec} and {@code --health}
      */
-    void exec(Optional<Release> release, boolean rollback, BooleanSupplier hasSuccessor)
+    void exec(Optional<Release> release, boolean rollback, BooleanSupplier hasSuccessor, Runnable afterCommand)
             throws IOException, InterruptedException {
         run(
-                it -> start(it, rollback),
+                it -> start(it, rollback, afterCommand),
                 variables(release, folder.root().toRealPath(), rollback),
                 Optional.empty(),
                 hasSuccessor);
         folder.acknowledge();
     }
 
-    private void start(UpdateHook.Run run, boolean rollback) throws IOException, InterruptedException {
+    private void start(UpdateHook.Run run, boolean rollback, Runnable afterCommand)
+            throws IOException, InterruptedException {
         FolderTerms.Hooks hooks = parts.terms().hooks();
         if (hooks.exec().isPresent()) {
             announcedWait = false;
-            hooks.exec().get().run(new UpdateHook.Run(run.variables(), run.folder(), this::announceWait, processFile));
+            hooks.exec()
+                    .get()
+                    .run(new UpdateHook.Run(run.variables(), run.folder(), this::announceWait, processFile, true));
+            afterCommand.run();
         }
         if (hooks.health().isPresent()) {
             hooks.health().get().awaitSettled(run, rollback, this::nowMillis);

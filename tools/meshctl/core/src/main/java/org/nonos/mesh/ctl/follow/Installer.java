@@ -9,6 +9,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.install.FollowOutcome;
+import org.nonos.mesh.install.ReleaseFiles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.rollout.Release;
 import org.nonos.mesh.rollout.RolloutHost;
@@ -35,9 +36,12 @@ interface Installer {
     boolean restorePrevious() throws IOException, InterruptedException;
 
     /** Says what the operator must put right although the release runs. */
-    default Optional<String> warning() {
+    default Optional<ReleaseFiles.Warning> warning() {
         return Optional.empty();
     }
+
+    /** Brings along what the application has written in a replaced release. */
+    default void collect() throws IOException {}
 
     /** Does the work that nobody waits for. */
     default void tidy() throws IOException {}

@@ -69,7 +69,8 @@ final class ReleaseInstaller implements Installer {
                         folder,
                         inPlace,
                         new AtomicFolder.Terms(
-                                parts.terms()::ignoresFile,
+                                parts.terms()::ignores,
+                                guarded,
                                 persisted,
                                 parts.terms().hooks().check().isPresent(),
                                 true),
@@ -112,11 +113,6 @@ final class ReleaseInstaller implements Installer {
 
     @Override
     public Release.Details prepare(Release release, BooleanSupplier wanted) throws IOException, InterruptedException {
-
-        // The switch looks for data in any case, but data that is known already saves the download.
-        if (files.warning().isPresent() && !folder.holds(release.capsule().hex())) {
-            requireNothingLeft(release);
-        }
         CapsuleJson capsule = source.find(release.capsule().hex());
         node.admit(release, true);
         FollowSource.CapsuleFiles content = source.files(capsule, () -> node.fetch(release.capsule()));
@@ -170,27 +166,22 @@ final class ReleaseInstaller implements Installer {
                 Release.Details.series(capsule.publisher(), capsule.name()), capsule.version(), tree ? TREE : FILE);
     }
 
-    /** An undo is urgent, so nothing holds it up. The warning then says where the data has stayed. */
-    private void requireNothingLeft(Release next) throws IOException {
-        RolloutState state = node.status().state();
-        if (LabelReads.installed(folder, state)
-                .filter(it -> state.backlog().isStepBack(it, next))
-                .isEmpty()) {
-            files.requireNothingLeft(next.capsule().hex());
-        }
-    }
-
     @Override
-    public Optional<String> warning() {
+    public Optional<ReleaseFiles.Warning> warning() {
         return files.warning();
     }
 
     @Override
+    public void collect() throws IOException {
+        files.collect();
+    }
+
+    @Override
     public void switchTo(Release release) throws IOException {
-        if (files.candidate().isPresent()) {
-            requireNothingLeft(release);
-        }
-        FollowOutcome outcome = files.commit();
+        RolloutState state = node.status().state();
+        FollowOutcome outcome = files.commit(LabelReads.installed(folder, state)
+                .filter(it -> state.backlog().isStepBack(it, release))
+                .isPresent());
         Installer.requireComplete(outcome);
         hasTree = release.details().kind().equals(TREE);
         // Somebody may have changed a file between the download and the switch.

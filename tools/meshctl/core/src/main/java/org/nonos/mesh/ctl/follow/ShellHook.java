@@ -59,15 +59,24 @@ public record ShellHook(String command, Optional<Duration> timeout, boolean quie
             shell.ifPresent(ShellHook::closeAtExit);
         });
         Optional<String> problem;
+        boolean awaited = run.outlastsStop() && RunningHooks.areAwaited();
         try {
-            Runtime.getRuntime().addShutdownHook(onExit);
+            if (awaited) {
+                RunningHooks.begin();
+            } else {
+                Runtime.getRuntime().addShutdownHook(onExit);
+            }
             record(process.toHandle(), run.processFile());
             process.getOutputStream().close();
             problem = awaitEnd(process, run.superseded(), copy);
             copy.run();
         } finally {
             Processes.stopTree(process.toHandle(), STOP_TIMEOUT);
-            unregister(onExit);
+            if (awaited) {
+                RunningHooks.end();
+            } else {
+                unregister(onExit);
+            }
             Files.deleteIfExists(run.processFile());
         }
         if (problem.isPresent()) {

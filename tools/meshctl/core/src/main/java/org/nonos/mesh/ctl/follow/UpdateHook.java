@@ -16,8 +16,19 @@ public interface UpdateHook {
      * @param folder is the hook's working folder, unless the hook runs where the command was started
      * @param superseded must be asked about once a second, and turns true when the hook is to be stopped for a newer version
      * @param processFile is where the hook's process is recorded while it runs
+     * @param outlastsStop whether the process of the kept jobs waits for the hook when that process is told to stop
      */
-    record Run(Map<String, String> variables, Optional<Path> folder, BooleanSupplier superseded, Path processFile) {}
+    record Run(
+            Map<String, String> variables,
+            Optional<Path> folder,
+            BooleanSupplier superseded,
+            Path processFile,
+            boolean outlastsStop) {
+
+        public Run(Map<String, String> variables, Optional<Path> folder, BooleanSupplier superseded, Path processFile) {
+            this(variables, folder, superseded, processFile, false);
+        }
+    }
 
     /** @throws HookFailure if the hook has failed or was stopped; the message is a predicate such as "ended with status 3" */
     void run(Run run) throws IOException, InterruptedException;
