@@ -32,7 +32,8 @@ export function App() {
 
 function useLink() {
   const [fragment, setFragment] = useState(location.hash);
-  useLayoutEffect(() => addEventListener('hashchange', () => setFragment(location.hash)), []);
+  // The viewer has its folder's address, so leaving it changes the history's entry and not the fragment.
+  useLayoutEffect(() => ['hashchange', 'popstate'].forEach(type => addEventListener(type, () => setFragment(location.hash))), []);
   return useMemo(() => {
     try {
       check(isSecureContext, 'insecure');

@@ -33,7 +33,7 @@ export function FolderView({ folder, bytes, viewed, ...props }: ViewProps & { fo
   // After a link to a picture, the history has no entry for the folder, and going back would leave the page.
   const wasShown = useRef(false);
   wasShown.current ||= !isCovered;
-  const closeViewer = () => wasShown.current ? history.back() : location.replace(link.to(folder.path));
+  const closeViewer = () => wasShown.current ? history.back() : dispatchEvent(new Event('popstate'));
 
   function go(to: string[]) {
     Object.assign(place, { starts: to, scrollY: 0, opened: undefined });

@@ -43,12 +43,10 @@ export function Viewer({ visit, link, download, slides, first, onClose }: ViewPr
 
   useLayoutEffect(() => {
     visit.placeOf(parentOf(file.path)).opened = file.path;
-    try {
-      history.replaceState(null, '', link.to(file.path));
-    } catch {
-      // Safari limits how often the address may change. It catches up with a later picture.
-    }
   }, [index]);
+
+  // An address that names one picture would open the whole share for whoever is sent it.
+  useLayoutEffect(() => history.replaceState(null, '', link.to(parentOf(first.path))), []);
 
   return (
     <section class="viewer" aria-label="Viewer">

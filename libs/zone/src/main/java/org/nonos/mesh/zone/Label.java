@@ -23,7 +23,12 @@ public record Label(String text) implements Comparable<Label> {
     /** From what people type: in either case, in quotes. */
     public static Decoded<Label> parse(String typed) {
         String text = TypedText.line(typed).toLowerCase(Locale.ROOT);
-        return isValid(text) ? Decoded.ok(new Label(text)) : Decoded.refused("bad-label", RULE);
+        return isValid(text) ? Decoded.ok(new Label(text)) : Decoded.refused("bad-label", RULE + hintFor(text));
+    }
+
+    /** Returns a clause about the mistake that people make most often, or an empty text. */
+    static String hintFor(String typed) {
+        return typed.contains("_") ? "; write a hyphen instead of the underscore" : "";
     }
 
     static boolean isValid(String text) {

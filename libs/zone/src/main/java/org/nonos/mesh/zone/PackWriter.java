@@ -11,9 +11,15 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.capsule.SizeClasses;
 
 /** Compresses blocks and encrypts them into padded packs. A block never spans two packs. */
 final class PackWriter {
+
+    /** An edit rewrites the pack in which it lies, so a version is divided into about this many. */
+    private static final int PARTS = 32;
+
+    private static final int MIN_PART_BYTES = 4 << 20;
 
     private final PackSink sink;
     private final RandomGenerator random;
@@ -61,9 +67,12 @@ final class PackWriter {
         return maxDataBytes;
     }
 
-    /** Ends each pack at this size from now on, if it is below the maximum. */
-    void limitPacksTo(long bytes) {
-        limitBytes = (int) Math.min(bytes, maxDataBytes);
+    /** Chooses the size of all further packs for a version of this size. A full pack then needs no padding. */
+    void sizePacksFor(long contentBytes) {
+        long capsuleBytes = SizeClasses.padded(Math.clamp(contentBytes / PARTS, MIN_PART_BYTES, Pack.MAX_DATA_BYTES));
+        limitBytes = (int) Math.min(
+                capsuleBytes - Math.ceilDiv(capsuleBytes, ShardLayout.CHUNK_BYTES) * ZoneCipher.TAG_BYTES,
+                maxDataBytes);
     }
 
     /** Starts a new pack unless the open one has room for so many bytes. */

@@ -27,7 +27,7 @@ public record Petname(String text) {
                 .map(Label::text)
                 .filter(Petname::isValid)
                 .map(text -> Decoded.ok(new Petname(text)))
-                .orElse(Decoded.refused("bad-petname", RULE));
+                .orElse(Decoded.refused("bad-petname", RULE + Label.hintFor(typed)));
     }
 
     private static boolean isValid(String text) {

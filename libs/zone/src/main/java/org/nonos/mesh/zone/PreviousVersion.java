@@ -3,8 +3,10 @@ package org.nonos.mesh.zone;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -93,6 +95,23 @@ final class PreviousVersion {
             }
         }
         return false;
+    }
+
+    /** Returns the numbers of the packs with content that the finished update no longer has. */
+    Set<Integer> packsWithReplacedBytes(PackCoverage update) throws IOException {
+        Set<Integer> numbers = new HashSet<>();
+        for (long at = 0; at < contentBytes(); ) {
+            Extent extent = index.extentAt(at, contentBytes() - at);
+            if (!update.covers(extent)) {
+                numbers.add(extent.pack());
+            }
+            at += extent.length();
+        }
+        return numbers;
+    }
+
+    long contentBytes() {
+        return IndexRoot.end(index.root.entryPages());
     }
 
     private boolean livesOn(EntryCursor.Stored file, PackCoverage update) throws IOException {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -16,10 +17,8 @@ final class SnapshotBuilder {
     /** Leaves room for the open pack, and for one more into which the index may overflow. */
     private static final int MAX_CLOSED_PACKS = Snapshot.MAX_PACKS - 2;
 
-    /** A removal divides what it rewrites into about this many packs, so that the next removal rewrites only a few of them. */
-    private static final int PURGED_PACKS = 16;
-
-    private static final int MIN_PURGED_PACK_BYTES = 4 << 20;
+    /** Before more than this is rewritten, the changed content gets a pack of its own, because it is the most likely to change again. */
+    private static final int MAX_MIXED_BYTES = 1 << 20;
 
     private final PackWriter packs;
     private final Optional<PreviousVersion> previous;
@@ -48,7 +47,7 @@ final class SnapshotBuilder {
 
     ZoneWriter.Result build(boolean singleFile, String folderName) throws IOException {
         if (previous.isPresent()) {
-            purgeRemovedFiles(previous.get());
+            purge(previous.get());
             compact(previous.get().index.packs);
         }
         List<IndexPage> extentPages = writeExtentPages();
@@ -75,18 +74,23 @@ final class SnapshotBuilder {
     }
 
     /**
-     * Every reader gets the keys of whole packs. A removed file's earlier versions and its name may lie in any unused part of a pack, so
-     * only the packs without such a part stay.
+     * Every reader gets the keys of whole packs, so no pack stays that holds replaced content. A removed file's name may lie in any unused
+     * part of a pack, so after a removal only the packs without such a part stay.
      */
-    private void purgeRemovedFiles(PreviousVersion before) throws IOException {
+    private void purge(PreviousVersion before) throws IOException {
         PackCoverage used = new PackCoverage(
                 Stream.of(extents.stream(), entryPages.stream().map(IndexPage::location), attributes.locations())
                         .flatMap(Function.identity()));
-        if (before.losesFile(used)) {
-            packs.limitPacksTo(Math.max(MIN_PURGED_PACK_BYTES, IndexRoot.end(entryPages) / PURGED_PACKS));
-            rewrite(kept.stream().filter(pack -> !used.covers(pack)).toList(), before.index.packs);
-            packs.limitPacksTo(packs.maxDataBytes());
+        boolean removes = before.losesFile(used);
+        Set<Integer> replaced = before.packsWithReplacedBytes(used);
+        List<Pack> dropped = kept.stream()
+                .filter(pack -> removes ? !used.covers(pack) : replaced.contains(pack.number()))
+                .toList();
+        if (dropped.stream().mapToLong(Pack::dataBytes).sum() > MAX_MIXED_BYTES) {
+            packs.finishPack();
         }
+        packs.sizePacksFor(IndexRoot.end(entryPages));
+        rewrite(dropped, before.index.packs);
     }
 
     private void compact(PackReader reader) throws IOException {
@@ -97,6 +101,7 @@ final class SnapshotBuilder {
                         .toList(),
                 reader);
         while (!kept.isEmpty() && closedPacks().size() > MAX_CLOSED_PACKS) {
+            packs.sizePacksFor(Long.MAX_VALUE);
             rewrite(Compaction.choose(kept, usage::usedBytes, packs.maxDataBytes()), reader);
         }
     }

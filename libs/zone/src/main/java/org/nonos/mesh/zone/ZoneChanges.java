@@ -2,8 +2,13 @@ package org.nonos.mesh.zone;
 
 import java.io.IOException;
 
-/** How many files one version has added to another, changed and removed. Folders do not count. */
-public record ZoneChanges(int added, int changed, int removed) {
+/** How many files one version has added to another, changed and removed, and how many names both have. Folders do not count. */
+public record ZoneChanges(int added, int changed, int removed, int common) {
+
+    /** Returns whether most files of each version have a name that the other has too. */
+    public boolean keepsMostNames() {
+        return common > added && common > removed;
+    }
 
     /** Reads only the indexes. A file counts as changed unless its kind, size, attributes and {@link ZoneReader#contentTag} are the same. */
     public static ZoneChanges between(ZoneReader before, ZoneReader after) throws IOException {
@@ -23,12 +28,12 @@ public record ZoneChanges(int added, int changed, int removed) {
                 changed += isFile(then) && !same ? 1 : 0;
             }
         }
-        return new ZoneChanges(countFiles(after) - common, changed, countFiles(before) - common);
+        return new ZoneChanges(countFiles(after) - common, changed, countFiles(before) - common, common);
     }
 
     /** Of a version that follows none. */
     public static ZoneChanges first(ZoneReader version) throws IOException {
-        return new ZoneChanges(countFiles(version), 0, 0);
+        return new ZoneChanges(countFiles(version), 0, 0, 0);
     }
 
     private static int countFiles(ZoneReader version) throws IOException {

@@ -16,8 +16,8 @@ public final class ZoneWriter {
     /**
      * @param snapshot the previous one if nothing changed
      * @param addedBytes the size of the new packs
-     * @param retainedBytes stored bytes of earlier versions that this one does not use, but that its readers can decrypt; there are
-     *     none after an update that removes a file
+     * @param retainedBytes stored bytes of earlier versions that this one does not use, but that its readers can decrypt; they
+     *     hold earlier lists of files, and there are none after an update that removes a file
      */
     public record Result(Snapshot snapshot, long addedBytes, long retainedBytes) {}
 
@@ -73,6 +73,12 @@ public final class ZoneWriter {
     public static ZoneWriter amend(ZoneReader previous, PackSink sink, RandomGenerator random) throws IOException {
         return new ZoneWriter(
                 Optional.of(new PreviousVersion(previous, random)), sink, random, true, Pack.MAX_DATA_BYTES);
+    }
+
+    /** Divides the content into small packs, so that a later edit rewrites little. Call it before the first {@link #add}. */
+    public void expect(long addedBytes) {
+        packs.sizePacksFor(
+                addedBytes + previous.map(PreviousVersion::contentBytes).orElse(0L));
     }
 
     /**

@@ -89,15 +89,17 @@ class AmendTest {
     @ValueSource(ints = {300_000, 3_000_000})
     void whatIsKeptIsNotRead(int keptBytes) throws IOException {
         ZoneWriter.Result first = threeFiles(keptBytes);
-        ZoneWriter writer = keeping(first, "a", "absent", "z");
-        add(writer, "m", 100_000, 4);
+        ZoneWriter writer = keeping(first, "a", "absent", "m", "z");
+        add(writer, "n", 100_000, 4);
         ZoneWriter.Result second = writer.finish();
 
         assertThat(packs.fetchedBytes).isLessThanOrEqualTo(4 * 65_536);
         assertThat(second.addedBytes()).isLessThan(120_000);
-        assertHas(packs.open(second), "m", 100_000, 4);
+        assertHas(packs.open(second), "n", 100_000, 4);
         assertHas(packs.open(second), "z", keptBytes, 3);
-        assertThat(ZoneChanges.between(packs.open(first), packs.open(second))).isEqualTo(new ZoneChanges(0, 1, 0));
+        assertThat(ZoneChanges.between(packs.open(first), packs.open(second)))
+                .extracting(ZoneChanges::added, ZoneChanges::changed, ZoneChanges::removed)
+                .containsExactly(1, 0, 0);
     }
 
     @Test
@@ -110,7 +112,9 @@ class AmendTest {
         assertThat(second.addedBytes()).isEqualTo(65_536);
         assertThat(tag(second, "b")).isEqualTo(tag(first, "z"));
         assertHas(packs.open(second), "b", 300_000, 3);
-        assertThat(ZoneChanges.between(packs.open(first), packs.open(second))).isEqualTo(new ZoneChanges(1, 0, 1));
+        assertThat(ZoneChanges.between(packs.open(first), packs.open(second)))
+                .extracting(ZoneChanges::added, ZoneChanges::changed, ZoneChanges::removed)
+                .containsExactly(1, 0, 1);
     }
 
     @Test

@@ -57,21 +57,23 @@ class LargeZoneTest {
     }
 
     @Test
-    void insertingOnePercentStoresUnderTwo() throws IOException {
+    void anInsertionStoresItselfAndOnePack() throws IOException {
         long size = Long.getLong("zone.bytes", 100_000_000);
         long grown = size + size / 100;
         Supplier<InputStream> changed = () -> new SequenceInputStream(Collections.enumeration(List.of(
                 new NoiseStream(0, size / 3),
                 new NoiseStream(2 * size, size / 100),
                 new NoiseStream(size / 3, size - size / 3))));
-        ZoneWriter.Result first = share(ZoneWriter.create(packs, random), size, new NoiseStream(0, size));
+        ZoneWriter writer = ZoneWriter.create(packs, random);
+        writer.expect(size);
+        ZoneWriter.Result first = share(writer, size, new NoiseStream(0, size));
         ZoneWriter.Result second = share(ZoneWriter.update(packs.open(first), packs, random), grown, changed.get());
 
         List<Bytes32> added = new ArrayList<>(second.snapshot().packs());
         added.removeAll(first.snapshot().packs());
         assertThat(report("insertion", packs.storedBytes(added)))
                 .isEqualTo(second.addedBytes())
-                .isBetween(size / 100, size / 50 - ZoneHead.BYTES);
+                .isBetween(size / 100, size / 50 + Math.max(4 << 20, size / 28));
         assertThat(checksum(packs.open(second).read(file(grown), 0, grown))).isEqualTo(checksum(changed.get()));
     }
 

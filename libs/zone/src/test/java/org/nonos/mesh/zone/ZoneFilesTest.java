@@ -203,21 +203,33 @@ class ZoneFilesTest {
     }
 
     @Test
-    void overwrittenBytesAreReportedUntilTheirPackIsUnderHalfUsed() throws IOException {
-        files.putAll(Map.of(
-                "a", TestZone.noise(100_000, 1), "b", TestZone.noise(100_000, 2), "c", TestZone.noise(100_000, 3)));
-        ZoneWriter.Result first = create();
-        files.put("a", files.get("c"));
-        ZoneWriter.Result second = update(first);
-        assertThat(second.snapshot().packs()).containsAll(first.snapshot().packs());
-        assertThat(second.retainedBytes()).isBetween(100_000L, 100_200L);
+    void deletedTextLeavesThePacksOfTheNextVersion() throws IOException {
+        files.putAll(Map.of("large", text(300_000, 1), "notes", "WiFi password: hunter2".getBytes(UTF_8)));
+        ZoneWriter.Result first = share(new ZoneWriter(Optional.empty(), packs, random, false, 70_000));
+        assertThat(plaintextOf(first)).contains("hunter2");
+        files.put("notes", "WiFi".getBytes(UTF_8));
+        ZoneWriter.Result second = updateUncompressed(first);
 
-        files.put("b", files.get("c"));
-        ZoneWriter.Result third = update(second);
-        assertThat(third.snapshot().packs())
-                .hasSize(1)
-                .doesNotContainAnyElementsOf(second.snapshot().packs());
-        assertThat(third.retainedBytes()).isZero();
+        assertThat(plaintextOf(second)).doesNotContain("hunter2");
+        assertThat(second.snapshot().packs())
+                .containsAll(first.snapshot().packs().subList(0, 4));
+    }
+
+    @Test
+    @Tag("slow")
+    void anEditRewritesOneSmallPackAndTheNextEditOfThatFileAlmostNothing() throws IOException {
+        IntStream.range(10, 30).forEach(i -> files.put("f" + i, TestZone.noise(1 << 20, i)));
+        files.put("f20 notes", text(500, 1));
+        ZoneWriter writer = ZoneWriter.create(packs, random);
+        writer.expect(20 << 20);
+        ZoneWriter.Result first = share(writer);
+        assertThat(first.addedBytes()).isLessThan(21 << 20);
+        files.put("f20 notes", text(500, 2));
+        ZoneWriter.Result second = update(first);
+        files.put("f20 notes", text(500, 3));
+
+        assertThat(second.addedBytes()).isBetween(3L << 20, 5L << 20);
+        assertThat(update(second).addedBytes()).isEqualTo(SizeClasses.LEAST_BYTES);
     }
 
     /** Returns all that a holder of the version's keys can decrypt. The packs must not be compressed. */
@@ -242,7 +254,7 @@ class ZoneFilesTest {
         ZoneWriter.Result first = share(new ZoneWriter(Optional.empty(), packs, random, false, 70_000));
         files.putAll(Map.of("later", text(20_000, 2), "pay.csv", lastContent.getBytes(UTF_8)));
         ZoneWriter.Result second = updateUncompressed(first);
-        assertThat(plaintextOf(second)).contains("salary 1", "pay.csv");
+        assertThat(plaintextOf(second)).contains("pay.csv").doesNotContain("salary 1");
 
         files.remove("pay.csv");
         ZoneWriter.Result third = updateUncompressed(second);

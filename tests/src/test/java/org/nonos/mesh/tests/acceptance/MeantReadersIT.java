@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -129,6 +130,34 @@ class MeantReadersIT {
 
         alice.mesh("zone", "combine", "legal").done();
         alice.mesh("capsule", "publish", build, "--as", "stable.legal").done();
+    }
+
+    @Test
+    void anotherFolderDoesNotReachTheReadersOfANameButAMovedOneDoes() throws IOException {
+        Path crew = folder("crew", "minutes");
+        alice.mesh("share", crew, "--as", "crew").done();
+        Path other = Files.createDirectory(work.resolve("other"));
+        Files.writeString(other.resolve("return.pdf"), "income");
+
+        assertThat(alice.mesh("share", other, "--as", "crew").refused()).contains("another path", "--force");
+
+        alice.mesh("share", Files.move(crew, work.resolve("moved")), "--as", "crew")
+                .done();
+        alice.mesh("share", other, "--as", "crew", "--force").done();
+    }
+
+    @Test
+    void aSharedFileThatBecomesPrivateIsNeitherSentNorDeleted() throws IOException {
+        Path reports = folder("reports", "overview");
+        Path report = Files.writeString(reports.resolve("report.csv"), "first");
+        alice.mesh("share", reports, "--as", "reports").done();
+        Files.writeString(report, "second");
+        Files.setPosixFilePermissions(report, PosixFilePermissions.fromString("rw-------"));
+
+        assertThat(alice.mesh("share", reports, "--as", "reports").err()).contains("report.csv");
+
+        alice.mesh("get", "reports", "-o", work.resolve("copy")).done();
+        assertThat(work.resolve("copy/report.csv")).hasContent("first");
     }
 
     @Test

@@ -44,7 +44,7 @@ final class UploadTargets {
         byte[] tar = tar();
         return List.of(
                 ofTar("upload-share", "TarSource.writeTo", UploadTargets::share).seededWith(tar),
-                ofTar("upload-selection", "TarSelection.leftOut", in -> TarSelection.leftOut(in, "", false))
+                ofTar("upload-selection", "TarSelection.leftOut", in -> TarSelection.leftOut(in, "", false, true))
                         .seededWith(tar),
                 Target.of(
                                 "upload-run-inputs",

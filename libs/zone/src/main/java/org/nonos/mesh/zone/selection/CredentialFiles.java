@@ -56,7 +56,7 @@ public final class CredentialFiles {
                         || word.group().chars().filter(Character::isUpperCase).count() >= 6);
     }
 
-    static boolean hasSecretName(String parentName, String ownName, boolean folder) {
+    public static boolean hasSecretName(String parentName, String ownName, boolean folder) {
         String name = ownName.toLowerCase(Locale.ROOT);
         String parent = parentName.toLowerCase(Locale.ROOT);
         return !HARMLESS.matcher(name).matches()

@@ -2,28 +2,24 @@ package org.nonos.mesh.zone.selection;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Says which entries of one folder Git ignores. People have Git ignore two kinds of things: their secrets and local data, which must stay
- * here, and their builds, which are what they publish. So an ignored entry is withheld unless its name is that of a build.
+ * Says which entries of one folder are withheld because Git ignores them. In a {@link Repository}, Git itself decides that, and elsewhere the
+ * .gitignore files do. People also have Git ignore their builds, so a folder that they name passes, and so does a build inside a capsule.
  */
 public final class GitIgnores {
     public static final String FILE = ".gitignore";
-
-    /** This applies above the outermost folder. */
-    public static final GitIgnores NONE = new GitIgnores(List.of(), List.of(), false);
-
-    private static final GitIgnores IN_PACKAGES = new GitIgnores(List.of(), List.of(), true);
 
     /** Other people's packages bring their own .gitignore files, which name the very files that they need. */
     private static final Pattern PACKAGES =
             Pattern.compile("node_modules|bower_components|vendor|site-packages|\\.?venv|__pycache__");
 
     private static final Pattern BUILD_FOLDER = Pattern.compile("(?i)(.+[-_.])?(dist|build)([-_.].+)?|.+\\.egg-info"
-            + "|_build|\\.?output|out|target|bin|obj|libs?|lib64|deps|pkg|esm|cjs|release|debug|publish|bundle|gen|generated"
+            + "|_build|\\.output|out|target|bin|obj|libs?|lib64|deps|pkg|esm|cjs|release|debug|publish|bundle|gen|generated"
             + "|public|static|staticfiles|assets|packs|www|wwwroot|_?site|\\.next|\\.nuxt|\\.svelte-kit|\\.yarn");
 
     private static final Pattern COMPILED_FILE =
@@ -62,39 +58,94 @@ public final class GitIgnores {
     /** @param path leads from the folder of the patterns to this folder, and is empty or ends with a slash */
     private record Scope(String path, List<IgnoreRule> rules) {}
 
+    /** Answers for one work tree. Paths are relative to its top, with slashes between their parts. */
+    public interface Repository {
+        /** Returns whether a pattern ignores the path, or a folder above it. */
+        boolean matches(String path);
+
+        /** Returns whether Git tracks the file, or anything in the folder. */
+        boolean tracks(String path);
+    }
+
+    /** @param path leads from the top of the repository to this folder, and is empty or ends with a slash */
+    private record Place(Repository repository, String path) {}
+
+    /** Says why the outer patterns do not withhold all of a folder. */
+    private enum Pass {
+        NONE,
+        CHOSEN,
+        BUILD,
+        PACKAGES
+    }
+
+    private final boolean buildsPass;
+    private final Optional<Place> place;
+
     /** The innermost folder's patterns come first. */
     private final List<Scope> scopes;
 
     /** These patterns apply only to settings and data, because the folder is ignored as a whole. */
     private final List<Scope> lifted;
 
-    private final boolean build;
+    private final Pass pass;
 
-    private GitIgnores(List<Scope> scopes, List<Scope> lifted, boolean build) {
+    private GitIgnores(boolean buildsPass, Optional<Place> place, List<Scope> scopes, List<Scope> lifted, Pass pass) {
+        this.buildsPass = buildsPass;
+        this.place = place;
         this.lifted = lifted;
         this.scopes = scopes;
-        this.build = build;
+        this.pass = pass;
     }
 
-    /** Returns what applies inside a subfolder. Its own patterns are not asked for if it is a part of a build. */
+    /**
+     * Returns what applies above the outermost folder.
+     *
+     * @param buildsPass whether an ignored entry passes if it is named like a build
+     */
+    public static GitIgnores outside(boolean buildsPass) {
+        return new GitIgnores(buildsPass, Optional.empty(), List.of(), List.of(), Pass.NONE);
+    }
+
+    /** Returns what applies at the top of a repository, where the outer patterns end. */
+    public GitIgnores enterRepository(Repository repository, Patterns own) {
+        return new GitIgnores(
+                buildsPass,
+                Optional.of(new Place(repository, "")),
+                List.of(new Scope("", own.rules)),
+                List.of(),
+                Pass.NONE);
+    }
+
+    /** Returns what applies inside a subfolder. Its own patterns are not asked for if it is a part of a build or holds packages. */
     public GitIgnores enter(String name, Supplier<Patterns> own) {
-        boolean namedAsBuild = isBuildName(name);
-        if (PACKAGES.matcher(name).matches()) {
-            return IN_PACKAGES;
+        return enter(name, own, buildsPass);
+    }
+
+    private GitIgnores enter(String name, Supplier<Patterns> own, boolean mayBeBuild) {
+        boolean packages = PACKAGES.matcher(name).matches();
+        GitIgnores bare = descend(name, Patterns.NONE);
+        if (pass == Pass.PACKAGES || (packages && (isBuild() || (pass == Pass.CHOSEN && !matches(name, true))))) {
+            return bare.lift(Pass.PACKAGES);
         }
-        if (build || (namedAsBuild && ignores(name, true))) {
-            return descend(name, Patterns.NONE).lift(true);
+        if (isBuild()) {
+            return bare.lift(Pass.BUILD);
+        }
+        if (packages) {
+            return mayBeBuild && (matches(name, true) || bare.matches(ANY_NAME, false))
+                    ? bare.lift(Pass.PACKAGES)
+                    : bare;
+        }
+        if (mayBeBuild && isBuildName(name) && matches(name, true)) {
+            return bare.lift(Pass.BUILD);
         }
         GitIgnores inside = descend(name, own.get());
-        return namedAsBuild && inside.ignores(ANY_NAME, false)
-                ? descend(name, Patterns.NONE).lift(true)
-                : inside;
+        return mayBeBuild && isBuildName(name) && inside.matches(ANY_NAME, false) ? bare.lift(Pass.BUILD) : inside;
     }
 
     /** Does the same for a folder that the user has named, or one above it. If Git ignores all of it, it is meant all the same. */
     public GitIgnores enterChosen(String name, Supplier<Patterns> own) {
-        boolean wholly = ignores(name, true) || descend(name, Patterns.NONE).ignores(ANY_NAME, false);
-        return (wholly ? lift(false) : this).enter(name, own);
+        boolean wholly = matches(name, true) || ignores(within(name, scopes), ANY_NAME, false);
+        return (wholly ? lift(Pass.CHOSEN) : this).enter(name, own, true);
     }
 
     private GitIgnores descend(String name, Patterns own) {
@@ -103,7 +154,12 @@ public final class GitIgnores {
             inner.add(new Scope("", own.rules));
         }
         inner.addAll(within(name, scopes));
-        return new GitIgnores(inner, within(name, lifted), false);
+        return new GitIgnores(
+                buildsPass,
+                place.map(it -> new Place(it.repository(), it.path() + name + "/")),
+                inner,
+                within(name, lifted),
+                pass);
     }
 
     private static List<Scope> within(String name, List<Scope> outer) {
@@ -112,14 +168,18 @@ public final class GitIgnores {
                 .toList();
     }
 
-    private GitIgnores lift(boolean asBuild) {
+    private GitIgnores lift(Pass why) {
         return new GitIgnores(
-                List.of(), Stream.concat(scopes.stream(), lifted.stream()).toList(), asBuild);
+                buildsPass,
+                place,
+                List.of(),
+                Stream.concat(scopes.stream(), lifted.stream()).toList(),
+                why);
     }
 
     /** Returns whether this folder is an ignored build, holds other people's packages, or lies in such a folder. */
     public boolean isBuild() {
-        return build;
+        return pass == Pass.BUILD || pass == Pass.PACKAGES;
     }
 
     /** Returns whether builds are usually written into a folder of this name. */
@@ -127,20 +187,50 @@ public final class GitIgnores {
         return PACKAGES.matcher(name).matches() || BUILD_FOLDER.matcher(name).matches();
     }
 
-    /** Returns whether an entry of this folder is ignored, and is no product of a build. */
+    /** Returns whether an entry of this folder is ignored, and does not pass as a build. */
     public boolean withholds(String name, boolean folder) {
-        if (!folder
+        return (!folder && isNamedSetting(name)) || (ignores(name, folder) && !passesAsBuild(name, folder));
+    }
+
+    /** Returns whether an entry of this folder is ignored, and passes only because it is named like a build. */
+    public boolean letsThrough(String name, boolean folder) {
+        return passesAsBuild(name, folder) && ignores(name, folder);
+    }
+
+    private boolean passesAsBuild(String name, boolean folder) {
+        return buildsPass
+                && (folder ? isBuildName(name) : COMPILED_FILE.matcher(name).matches());
+    }
+
+    /** Git does not look into an ignored folder, so it is asked what it would do with such a name at the top. */
+    private boolean isNamedSetting(String name) {
+        return (pass == Pass.CHOSEN || pass == Pass.BUILD)
                 && SETTINGS_OR_DATA.matcher(name).matches()
-                && ignores(lifted, name, false)
-                && !ignores(lifted, ANY_NAME, false)) {
-            return true;
-        }
-        return ignores(name, folder)
-                && !(folder ? isBuildName(name) : COMPILED_FILE.matcher(name).matches());
+                && ((ignores(lifted, name, false) && !ignores(lifted, ANY_NAME, false))
+                        || place.map(Place::repository)
+                                .filter(it -> it.matches(name) && !it.matches(ANY_NAME) && !isNamedAtTop(name))
+                                .isPresent())
+                && !isTracked(name);
+    }
+
+    /** Returns whether the .gitignore at the top has a pattern for the name there, which says nothing about this folder. */
+    private boolean isNamedAtTop(String name) {
+        return !lifted.isEmpty()
+                && ignores(List.of(new Scope("", lifted.getLast().rules())), name, false);
     }
 
     private boolean ignores(String name, boolean folder) {
-        return ignores(scopes, name, folder);
+        return matches(name, folder) && !isTracked(name);
+    }
+
+    private boolean isTracked(String name) {
+        return place.filter(it -> it.repository().tracks(it.path() + name)).isPresent();
+    }
+
+    private boolean matches(String name, boolean folder) {
+        return place.filter(_ -> pass == Pass.NONE)
+                .map(it -> it.repository().matches(it.path() + name))
+                .orElseGet(() -> ignores(scopes, name, folder));
     }
 
     private static boolean ignores(List<Scope> scopes, String name, boolean folder) {
@@ -149,10 +239,6 @@ public final class GitIgnores {
             for (IgnoreRule rule : scope.rules().reversed()) {
                 if (rule.matches(path, folder)) {
                     return !rule.isNegated();
-                }
-                // Git would miss an indented line or one with a comment, but its author wants the file to stay here.
-                if (rule.nearMiss(path, folder).isPresent()) {
-                    return true;
                 }
             }
         }

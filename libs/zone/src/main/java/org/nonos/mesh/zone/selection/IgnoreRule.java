@@ -2,6 +2,7 @@ package org.nonos.mesh.zone.selection;
 
 import java.text.Normalizer;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -10,6 +11,9 @@ import org.eclipse.jgit.ignore.FastIgnoreRule;
 /** One line by the rules of gitignore(5), with what its author may have meant instead. Paths are in Unicode's form NFC. */
 final class IgnoreRule {
     private static final Pattern TRAILING_COMMENT = Pattern.compile("\\s#");
+
+    /** A backslash before these two signs is an escape, as in the pattern for Emacs's lock files. */
+    private static final Pattern WINDOWS_PATH = Pattern.compile("\\.\\\\(?![#!])");
 
     /** JGit backtracks at each star, so a line of them, even in a comment, would never finish. */
     private static final int MAX_STARS = 8;
@@ -34,14 +38,21 @@ final class IgnoreRule {
         if (!line.startsWith("#") && hasTooManyStars(line)) {
             throw failure("has more than " + MAX_STARS + " wildcards; use fewer");
         }
-        this.pattern = parse(composed(line));
+        this.pattern = parse(folded(composed(line)));
         if (exclusion != Exclusion.GIT_IGNORED
                 && !line.isBlank()
                 && !line.startsWith("#")
-                && (pattern.isEmpty() || line.startsWith("./") || line.startsWith(".\\"))) {
+                && (pattern.isEmpty()
+                        || line.startsWith("./")
+                        || WINDOWS_PATH.matcher(line).lookingAt())) {
             throw failure("can match nothing; write it as in .gitignore, such as /build, drafts/ or *.log");
         }
-        this.corrections = corrections(composed(line));
+        this.corrections = exclusion == Exclusion.GIT_IGNORED ? List.of() : corrections(composed(line));
+    }
+
+    /** Where Git cannot be asked, nobody knows whether it heeds the case of letters, so the case does not count. */
+    private String folded(String text) {
+        return exclusion == Exclusion.GIT_IGNORED ? text.toLowerCase(Locale.ROOT) : text;
     }
 
     /** Git takes indentation, quotes and a trailing comment literally, but not brackets, backslashes, or a leading # or !. */
@@ -49,7 +60,7 @@ final class IgnoreRule {
         return Stream.of(line, TRAILING_COMMENT.split(line, 2)[0])
                 .map(text -> text.strip()
                         .replaceFirst("^([\"'])(.*)\\1$", "$2")
-                        .replaceAll("^\\\\(?=[\\p{L}\\d.])|(?<=[^/])\\\\(?![\\[\\] ?])", "/")
+                        .replaceAll("^\\\\(?=[\\p{L}\\d.])|(?<=[^/])\\\\(?![\\[\\] ?#!])", "/")
                         .replaceFirst("^\\./", "/")
                         .replaceFirst("^[#!]", "\\\\$0"))
                 .flatMap(text -> Stream.of(text, text.replaceAll("(?<!\\\\)[\\[\\]]", "\\\\$0")))
@@ -74,7 +85,7 @@ final class IgnoreRule {
     }
 
     boolean matches(String path, boolean folder) {
-        return pattern.isMatch(path, folder, true);
+        return pattern.isMatch(folded(path), folder, true);
     }
 
     boolean isNegated() {

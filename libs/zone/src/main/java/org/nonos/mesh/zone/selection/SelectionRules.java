@@ -50,12 +50,17 @@ public final class SelectionRules {
      */
     public SelectionRules enter(String prefix, String fileName, byte[] ignoreFile) {
         List<Scope> all = new ArrayList<>(scopes);
-        all.add(1, new Scope(IgnoreRule.composed(prefix), parse(Exclusion.IGNORE_FILE, fileName, ignoreFile)));
+        // The file would tell readers the names of what it leaves out.
+        List<IgnoreRule> rules = new ArrayList<>(List.of(new IgnoreRule(Exclusion.IGNORE_FILE, "", "/" + IGNORE_FILE)));
+        rules.addAll(parse(Exclusion.IGNORE_FILE, fileName, ignoreFile));
+        all.add(1, new Scope(IgnoreRule.composed(prefix), rules));
         return new SelectionRules(all, includeSecrets);
     }
 
     static List<IgnoreRule> parse(Exclusion exclusion, String fileName, byte[] ignoreFile) {
-        List<String> lines = text(exclusion, fileName, ignoreFile).lines().toList();
+        String text = text(exclusion, fileName, ignoreFile);
+        // Beside line feeds, a lone carriage return is part of a name, as in the pattern for the icons of macOS.
+        List<String> lines = List.of(text.split(text.contains("\n") ? "\r?\n" : "\r", -1));
         return IntStream.range(0, lines.size())
                 .filter(i -> !lines.get(i).isBlank())
                 .mapToObj(i -> new IgnoreRule(exclusion, fileName + ", line " + (i + 1) + ":", lines.get(i)))

@@ -8,7 +8,7 @@ import java.util.Arrays;
 /** Recognises the files of an SQLite database by their first bytes, as SQLite's file format defines them. */
 public final class SqliteSignatures {
     /** The methods look at no more than this many bytes. */
-    public static final int HEAD_BYTES = 19;
+    public static final int HEAD_BYTES = 40;
 
     /** A rollback journal begins with these bytes. It also ends with them if it names the journal of a transaction over several databases. */
     public static final long JOURNAL_MAGIC = 0xd9d505f920a163d7L;
@@ -18,6 +18,7 @@ public final class SqliteSignatures {
 
     private static final byte[] DATABASE = "SQLite format 3\0".getBytes(US_ASCII);
     private static final int WRITE_VERSION_OFFSET = 18;
+    private static final int FREE_PAGES_OFFSET = 36;
     private static final byte WAL_WRITE_VERSION = 2;
 
     private SqliteSignatures() {}
@@ -31,6 +32,13 @@ public final class SqliteSignatures {
         return isDatabase(head)
                 && head.length > WRITE_VERSION_OFFSET
                 && head[WRITE_VERSION_OFFSET] == WAL_WRITE_VERSION;
+    }
+
+    /** Returns whether this is a database with free pages, which keep the rows that were deleted from them. */
+    public static boolean hasFreePages(byte[] head) {
+        return isDatabase(head)
+                && head.length >= HEAD_BYTES
+                && ByteBuffer.wrap(head).getInt(FREE_PAGES_OFFSET) != 0;
     }
 
     /** Returns whether this is a write-ahead log or an active rollback journal. Those of an encrypted database look the same. */

@@ -34,6 +34,12 @@ class SelectionRulesTest {
         assertThat(judge(pattern, kept)).isEmpty();
     }
 
+    @Test
+    void aLoneCarriageReturnEndsALineAndABackslashMayProtectAHash() {
+        assertThat(judge("a.txt\rpay.csv\r", "pay.csv")).contains(Exclusion.IGNORE_FILE);
+        assertThat(judge(".\\#*", ".#notes")).contains(Exclusion.IGNORE_FILE);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "[2024] tax, a/[2024] tax, \\[2024\\] tax",

@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.get;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -138,7 +139,7 @@ public final class ReadSession implements AutoCloseable {
     /** Chooses a node without a lookup. Returns whether it is the user's own. */
     public boolean connect() throws IOException, InterruptedException {
         // A node that came online for each link would show its peers when its user reads.
-        if (!own.isStopped() || target.needsPetname()) {
+        if (!own.isStopped() || target.needsPetname() || hasDenyList()) {
             preferOwnNode();
         }
         // Whoever stops their node during a follow does not expect another to start.
@@ -154,10 +155,15 @@ public final class ReadSession implements AutoCloseable {
         }
         if (temporary == null && own.exists()) {
             System.err.println("note: the node of " + own.data()
-                    + " does not run, so its peers, its deny list and the versions that it has seen are not used");
+                    + " does not run, so its peers and the versions that it has seen are not used");
         }
         useTemporary(target.link(_ -> Optional.empty()));
         return false;
+    }
+
+    /** Only the user's own node can decrypt that list. The folder exists once anything has been denied. */
+    private boolean hasDenyList() {
+        return Files.isDirectory(own.data().resolve("gateway/zone-keys/denied"));
     }
 
     /** Finds the newest version. */

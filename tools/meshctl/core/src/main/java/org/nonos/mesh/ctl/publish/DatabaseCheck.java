@@ -25,12 +25,13 @@ import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.install.Databases;
 import org.nonos.mesh.install.ScratchFolder;
 import org.nonos.mesh.platform.file.SystemPaths;
+import org.sqlite.SQLiteException;
 
 /**
  * Makes each database go out as it was at one moment, or not at all. Every file is {@linkplain #examine examined} when it is selected, and
- * is read through {@link #readable}. An SQLite database goes out as one file, without its journals. This class is thread-safe.
+ * is read through {@link #readable}. An SQLite database goes out as one file, without its journals and its {@link DeletedRows}. This class is thread-safe.
  *
- * <p>A database needs no copy if it has no active journal when it is examined, because the reader proves that the file has not changed
+ * <p>A database needs no copy if it has neither deleted rows nor an active journal when it is examined, because the reader proves that the file has not changed
  * from before that moment.
  */
 final class DatabaseCheck implements AutoCloseable {
@@ -116,25 +117,53 @@ final class DatabaseCheck implements AutoCloseable {
      * @throws CtlFailure if a database is in use and its copy fails
      */
     synchronized FileVersion readable(FileVersion file) {
-        boolean wantsCopy = isInUse(file)
-                || (databases.contains(file.path())
-                        && file.changed().plus(RECENT).isAfter(Instant.now()));
-        return wantsCopy
-                ? chosen.computeIfAbsent(file.path(), _ -> copyOf(file))
-                : chosen.getOrDefault(file.path(), file);
+        if (!databases.contains(file.path())) {
+            return file;
+        }
+        return chosen.computeIfAbsent(file.path(), _ -> {
+            boolean needsCopy = isInUse(file) || mayHaveDeletedRows(file);
+            return needsCopy || isRecent(file) ? copyOf(file, needsCopy) : file;
+        });
     }
 
-    private FileVersion copyOf(FileVersion database) {
+    private static boolean isRecent(FileVersion file) {
+        return file.changed().plus(RECENT).isAfter(Instant.now());
+    }
+
+    /** A database that a program writes meanwhile may look damaged. */
+    private static boolean mayHaveDeletedRows(FileVersion database) {
+        try {
+            boolean found = DeletedRows.existIn(database.path());
+            database.requireUnchanged();
+            return found;
+        } catch (IOException | SQLException | FileChanged _) {
+            return true;
+        }
+    }
+
+    private static void blankDeletedRows(FileVersion database, Path copy) throws IOException, SQLException {
+        try {
+            DeletedRows.blankIn(copy);
+        } catch (SQLiteException e) {
+            // Packages have damaged databases among the files for their tests.
+            System.err.println("warning: SQLite cannot read "
+                    + PeerText.plain(database.path().toString())
+                    + ", so that file is sent as it is, with any deleted rows");
+        }
+    }
+
+    private FileVersion copyOf(FileVersion database, boolean needed) {
         try {
             Path target = nextFile();
             SqliteCopy.make(database.path(), target);
+            blankDeletedRows(database, target);
             if (isInUse(database) && !skipped.areTolerated()) {
                 System.err.println("note: " + PeerText.plain(database.path().toString())
                         + " is in use, so a copy with all its committed changes is read instead");
             }
             return database.copiedTo(target);
         } catch (IOException | SQLException e) {
-            if (!isInUse(database)) {
+            if (!needed) {
                 return database;
             }
             String reason = e instanceof IOException io
@@ -142,8 +171,12 @@ final class DatabaseCheck implements AutoCloseable {
                     : e.getMessage();
             throw new CtlFailure(
                     ExitCode.FAILED,
-                    PeerText.plain("the database " + database.path() + " is in use and cannot be copied: " + reason)
-                            + "; close its program, use a dump, or leave it out");
+                    PeerText.plain("the database " + database.path()
+                                    + (isInUse(database)
+                                            ? " is in use and cannot be copied: "
+                                            : " cannot be copied without its deleted rows: ")
+                                    + reason)
+                            + (isInUse(database) ? "; close its program, use" : "; use") + " a dump, or leave it out");
         }
     }
 
@@ -159,7 +192,7 @@ final class DatabaseCheck implements AutoCloseable {
         return scratch.path().resolve(name);
     }
 
-    /** Returns a copy of a single file if that is a database in use. The path may stand for a descriptor that a shell has opened. */
+    /** Returns a copy of a single file if that is a database in use, or one with deleted rows. The path may stand for a descriptor that a shell has opened. */
     Optional<FileVersion> copyIfInUse(Path named) throws IOException {
         Path file = named.equals(Source.STANDARD_INPUT) ? SystemPaths.STANDARD_INPUT : named;
         if (!ScannedStream.isStored(file)) {

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.capsule.zip.ZipMember;
 import org.nonos.mesh.ctl.file.Archive;
 import org.nonos.mesh.rollout.follow.ArchiveNames;
 
@@ -35,6 +36,7 @@ public final class FolderCapsule extends BlockInputStream {
 
     private final ScannedFolder folder;
     private final PackedLinks links;
+    private final Set<String> ownerOnly;
     private final Iterator<String> names;
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
     private final ReleaseCache cache;
@@ -47,11 +49,15 @@ public final class FolderCapsule extends BlockInputStream {
 
     /** Packs a folder whose links all become plain copies. */
     public FolderCapsule(ScannedFolder folder) {
-        this(folder, PackedLinks.none(), ReleaseCache.none(), false);
+        this(folder, PackedLinks.none(), Set.of(), ReleaseCache.none(), false);
     }
 
-    /** @param asDelta whether the stream leaves out the files that the cache knows; see {@link DeltaOutput} */
-    FolderCapsule(ScannedFolder folder, PackedLinks links, ReleaseCache cache, boolean asDelta) {
+    /**
+     * @param ownerOnly holds the files that only their owner may read once they are unpacked
+     * @param asDelta whether the stream leaves out the files that the cache knows; see {@link DeltaOutput}
+     */
+    FolderCapsule(ScannedFolder folder, PackedLinks links, Set<String> ownerOnly, ReleaseCache cache, boolean asDelta) {
+        this.ownerOnly = ownerOnly;
         this.cache = cache;
         this.delta = Optional.of(new DeltaOutput(written)).filter(_ -> asDelta);
         this.zip = new ZipArchiveOutputStream(delta.isPresent() ? delta.get() : written);
@@ -125,6 +131,9 @@ public final class FolderCapsule extends BlockInputStream {
         ZipArchiveEntry header = file == null
                 ? Archive.entry(name.endsWith("/") ? name : name + "/", 0, true)
                 : Archive.entry(name, file.version().bytes(), (file.version().mode() & 0111) != 0);
+        if (ownerOnly.contains(name)) {
+            header.setUnixMode((header.getUnixMode() & ~0077) | ZipMember.OWNER_ONLY_MARK);
+        }
         header.setCrc(file == null ? 0 : file.crc());
         if (links.guard().contains(name) && zip.getBytesWritten() == 0) {
             // The writer would give equal entries one position, so the first gets the text flag, which folders ignore.

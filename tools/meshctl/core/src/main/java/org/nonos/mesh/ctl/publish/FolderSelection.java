@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -38,6 +39,7 @@ import org.nonos.mesh.ctl.view.NameNotes;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.platform.file.SystemPaths;
+import org.nonos.mesh.zone.selection.CredentialFiles;
 import org.nonos.mesh.zone.selection.Exclusion;
 import org.nonos.mesh.zone.selection.PatternException;
 import org.nonos.mesh.zone.selection.SelectionRules;
@@ -59,10 +61,12 @@ public final class FolderSelection {
     private static final int MAX_LINKED_ENTRIES = 1 << 20;
 
     private static final int MAX_LISTED_LINKS = 20;
+    private static final int MAX_LISTED_BUILDS = 20;
 
     final SortedMap<String, FileVersion> files = new TreeMap<>();
     final SortedSet<String> folders = new TreeSet<>();
     final SortedMap<String, Omission> omitted = new TreeMap<>();
+    private final SortedSet<String> builds = new TreeSet<>();
     final SortedSet<String> dataFolders = new TreeSet<>();
     final Map<String, Integer> folderModes = new HashMap<>();
     final boolean keepLinks;
@@ -101,11 +105,42 @@ public final class FolderSelection {
         this.keepLinks = rules.keepLinks();
     }
 
-    private void beginAt(Path path, Use use, boolean includeSecrets) throws IOException {
+    private void selectAt(Path path, Use use, boolean includeSecrets, Step walk) throws IOException {
         root = path.toRealPath();
-        privateEntries = use == Use.LOCAL || includeSecrets
-                ? Optional.empty()
-                : Optional.of(new PrivateEntries(root, use == Use.SHARE));
+        try (PrivateEntries entries = new PrivateEntries(root, use == Use.SHARE)) {
+            privateEntries = Optional.of(entries).filter(_ -> use != Use.LOCAL && !includeSecrets);
+            walk.run();
+            builds.addAll(entries.builds);
+        } finally {
+            privateEntries = Optional.empty();
+        }
+    }
+
+    /**
+     * Returns the files that were included although they are private, and that must stay so wherever they are unpacked. Under a strict
+     * umask every file has such a mode, so there the mode counts only for a file with a secret name.
+     */
+    Set<String> ownerOnly() throws IOException {
+        Set<String> names = new HashSet<>();
+        try (PrivateEntries modes = new PrivateEntries(root, false)) {
+            for (Map.Entry<String, FileVersion> each : files.entrySet()) {
+                Path path = each.getValue().path();
+                if (isHidden(each.getKey(), each.getValue().mode())
+                        && isIncluded(path, false)
+                        && (CredentialFiles.hasSecretName(
+                                        nameOf(Objects.requireNonNull(path.getParent())), nameOf(path), false)
+                                || modes.modesAreChosen())) {
+                    names.add(each.getKey());
+                }
+            }
+        }
+        return names;
+    }
+
+    private boolean isHidden(String name, int mode) {
+        String parent = name.substring(0, Math.max(0, name.lastIndexOf('/')));
+        return PrivateEntries.isOwnerOnly(mode)
+                || (folderModes.containsKey(parent) && isHidden(parent, folderModes.getOrDefault(parent, 0)));
     }
 
     /**
@@ -129,8 +164,11 @@ public final class FolderSelection {
                             + "; mesh backup makes a private copy of it");
         }
         FolderSelection selection = new FolderSelection(rules, watching);
-        selection.beginAt(folder, use, rules.includeSecrets());
-        selection.walk(selection.root, "", selection.options, List.of());
+        selection.selectAt(
+                folder,
+                use,
+                rules.includeSecrets(),
+                () -> selection.walk(selection.root, "", selection.options, List.of()));
         selection.followLinks();
         rules.excludes().forEach(pattern -> selection.refuseShellPath(folder, pattern));
         return selection;
@@ -160,10 +198,8 @@ public final class FolderSelection {
                         other + " and " + path
                                 + " have the same name; rename one, or share the folders that hold them");
             }
-            selection.attempt(name, absolute, () -> {
-                selection.beginAt(path, Use.SHARE, includeSecrets);
-                selection.visit(name, selection.root, enter(selection.options, parent, ""), List.of());
-            });
+            Step visit = () -> selection.visit(name, selection.root, enter(selection.options, parent, ""), List.of());
+            selection.attempt(name, absolute, () -> selection.selectAt(path, Use.SHARE, includeSecrets, visit));
             selection.followLinks();
         }
         paths.stream()
@@ -442,6 +478,17 @@ public final class FolderSelection {
         } catch (PatternException e) {
             throw new CtlFailure(
                     e.inOption() ? ExitCode.USAGE : ExitCode.FAILED, PeerText.plain(String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** Lists what is published although Git ignores it. */
+    void noteBuilds(PrintStream out) {
+        if (!builds.isEmpty()) {
+            out.println("including these builds although Git ignores them: "
+                    + PeerText.plain(builds.stream().limit(MAX_LISTED_BUILDS).collect(Collectors.joining(", ")))
+                    + (builds.size() > MAX_LISTED_BUILDS
+                            ? " and " + (builds.size() - MAX_LISTED_BUILDS) + " more"
+                            : ""));
         }
     }
 

@@ -13,7 +13,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.platform.process.Programs;
 
-/** Finds the file with the patterns that a user's Git ignores in every repository. */
+/** Finds the file with the patterns that a user's Git ignores in every repository, where {@link GitRepository} cannot be asked. */
 record GlobalIgnoreFile(Programs programs, Map<String, String> environment) {
     static final GlobalIgnoreFile OF_USER = new GlobalIgnoreFile(Programs::execute, System.getenv());
 
@@ -22,12 +22,9 @@ record GlobalIgnoreFile(Programs programs, Map<String, String> environment) {
     /** Asks Git, because its settings can include other files under conditions. Without Git, only the usual file can be found. */
     Path in(Path repository) {
         try {
-            Programs.Result answer = ask(repository);
-            if (answer.status() != 0) {
-                // Git does not start in a copied work tree whose repository is elsewhere, but the user's settings still
-                // count.
-                answer = ask(Objects.requireNonNull(repository.getRoot()));
-            }
+            // Git does not start in a work tree that was copied without its repository, but the user's settings still
+            // count.
+            Programs.Result answer = ask(Objects.requireNonNull(repository.getRoot()));
             if (answer.status() != 0) {
                 throw new CtlFailure(
                         ExitCode.FAILED,
@@ -38,6 +35,12 @@ record GlobalIgnoreFile(Programs programs, Map<String, String> environment) {
             return repository.resolve(
                     answer.output().lines().reduce((_, last) -> last).orElse(""));
         } catch (IOException notInstalled) {
+            if (Files.isRegularFile(repository.resolve(".git"))) {
+                throw new CtlFailure(
+                        ExitCode.FAILED,
+                        repository + " is a worktree or a submodule, but Git cannot be started, so secret files could"
+                                + " be sent; install Git, or give --include-secrets");
+            }
             settingsFiles(repository).forEach(GlobalIgnoreFile::requireNoOtherFile);
             return usualFile();
         } catch (InterruptedException e) {

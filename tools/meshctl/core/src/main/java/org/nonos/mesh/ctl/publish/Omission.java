@@ -13,6 +13,9 @@ public enum Omission {
     JOURNAL("journal", "a working file of a database, whose changes are in the database"),
     GIT_IGNORED(Exclusion.GIT_IGNORED, "Git ignores it; --include-secrets includes it"),
     OWNER_ONLY("owner-only", "only its owner can read it; --include-secrets includes it"),
+    HELD_BACK(
+            "owner-only",
+            "only its owner can read it, so readers keep any earlier version; chmod or --include-secrets shares it, and --exclude removes it"),
     SECRET(Exclusion.SECRET, "may be secret; --include-secrets includes it");
 
     /** For JSON. */
@@ -31,7 +34,7 @@ public enum Omission {
 
     /** Returns whether the command has chosen this omission to protect the user, who may not expect it. */
     boolean isPrecaution() {
-        return this == SECRET || this == GIT_IGNORED || this == OWNER_ONLY;
+        return this == SECRET || this == GIT_IGNORED || this == OWNER_ONLY || this == HELD_BACK;
     }
 
     static Omission of(Exclusion exclusion) {

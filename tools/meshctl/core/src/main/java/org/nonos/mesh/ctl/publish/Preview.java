@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.protocol.text.Plurals;
+import org.nonos.mesh.zone.selection.SelectionRules;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -55,7 +56,9 @@ public record Preview(
             }
         });
         for (Omission why : List.of(Omission.EXCLUDE_OPTION, Omission.IGNORE_FILE)) {
-            int count = Collections.frequency(omitted.values(), why);
+            int count = (int) omitted.keySet().stream()
+                    .filter(it -> omitted.get(it) == why && !("/" + it).endsWith("/" + SelectionRules.IGNORE_FILE))
+                    .count();
             if (count > 0) {
                 out.println("leaving out " + Sizes.count(count) + Plurals.form(count, " match of ", " matches of ")
                         + why.reason);

@@ -7,12 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.zone.selection.GitIgnores;
 import org.nonos.mesh.zone.selection.SelectionRules;
@@ -21,14 +26,18 @@ import org.nonos.mesh.zone.selection.SelectionRules;
  * Finds what the owner of a folder has kept from other people in ways that this command does not define: with .gitignore, or with a mode
  * that lets nobody else read it. All paths are real ones.
  */
-final class PrivateEntries {
+final class PrivateEntries implements AutoCloseable {
     private static final int READ_BY_OTHERS = 0044;
     private static final int READ_BY_OWNER = 0400;
 
     private final Path root;
     private final boolean share;
     private final Map<Path, GitIgnores> byFolder = new HashMap<>();
+    private final List<GitRepository> repositories = new ArrayList<>();
     private @Nullable Boolean modesAreChosen;
+
+    /** Git ignores these entries, which pass because they are named like builds. */
+    final SortedSet<String> builds = new TreeSet<>();
 
     /** @param share whether the folder is shared, and not published */
     PrivateEntries(Path root, boolean share) {
@@ -48,6 +57,9 @@ final class PrivateEntries {
         if (git.withholds(name, folder)) {
             return Optional.of(Omission.GIT_IGNORED);
         }
+        if (git.letsThrough(name, folder)) {
+            builds.add(SystemPaths.relative(root, path) + (folder ? "/" : ""));
+        }
         // A link is judged by its target. What even the owner cannot read is a fault, for which readers must not lose
         // their copies.
         return !git.isBuild()
@@ -65,19 +77,43 @@ final class PrivateEntries {
         if (known == null) {
             known = folder.equals(root)
                     ? ignoresInChosen(folder)
-                    : ignoresIn(Objects.requireNonNull(folder.getParent()))
-                            .enter(FolderSelection.nameOf(folder), () -> patternsOf(folder));
+                    : enter(ignoresIn(Objects.requireNonNull(folder.getParent())), folder);
             byFolder.put(folder, known);
         }
         return known;
     }
 
+    private GitIgnores enter(GitIgnores outer, Path folder) {
+        GitIgnores inside = outer.enter(FolderSelection.nameOf(folder), () -> patternsOf(folder));
+        return inside.isBuild() ? inside : repositoryAt(outer, folder).orElse(inside);
+    }
+
     /** The folders above count up to the top of the repository, and not at all outside one. */
-    private static GitIgnores ignoresInChosen(Path folder) {
+    private GitIgnores ignoresInChosen(Path folder) {
         Path parent = folder.getParent();
-        GitIgnores outer =
-                parent != null && !isTop(folder) && isInRepository(parent) ? ignoresInChosen(parent) : GitIgnores.NONE;
-        return outer.enterChosen(FolderSelection.nameOf(folder), () -> patternsOf(folder));
+        GitIgnores outer = parent != null && !isTop(folder) && isInRepository(parent)
+                ? ignoresInChosen(parent)
+                : GitIgnores.outside(!share);
+        return repositoryAt(outer, folder)
+                .orElseGet(() -> outer.enterChosen(FolderSelection.nameOf(folder), () -> patternsOf(folder)));
+    }
+
+    private Optional<GitIgnores> repositoryAt(GitIgnores outer, Path folder) {
+        if (!isTop(folder)) {
+            return Optional.empty();
+        }
+        Optional<GitRepository> git = GitRepository.open(folder);
+        git.ifPresent(repositories::add);
+        return Optional.of(
+                git.isPresent()
+                        ? outer.enterRepository(git.get(), patternsOf(folder))
+                        : GitIgnores.outside(!share)
+                                .enterChosen(FolderSelection.nameOf(folder), () -> patternsWithoutGit(folder)));
+    }
+
+    @Override
+    public void close() {
+        repositories.forEach(GitRepository::close);
     }
 
     private static boolean isInRepository(@Nullable Path folder) {
@@ -89,10 +125,12 @@ final class PrivateEntries {
     }
 
     private static GitIgnores.Patterns patternsOf(Path folder) {
-        GitIgnores.Patterns global = isTop(folder)
-                ? read(GitIgnores.Patterns.NONE, GlobalIgnoreFile.OF_USER.in(folder))
-                : GitIgnores.Patterns.NONE;
-        return read(read(global, folder.resolve(".git/info/exclude")), folder.resolve(GitIgnores.FILE));
+        return read(GitIgnores.Patterns.NONE, folder.resolve(GitIgnores.FILE));
+    }
+
+    private static GitIgnores.Patterns patternsWithoutGit(Path top) {
+        GitIgnores.Patterns global = read(GitIgnores.Patterns.NONE, GlobalIgnoreFile.OF_USER.in(top));
+        return read(read(global, top.resolve(".git/info/exclude")), top.resolve(GitIgnores.FILE));
     }
 
     /** A file that cannot be read is an error, since it may protect something. */
@@ -108,7 +146,7 @@ final class PrivateEntries {
         }
     }
 
-    private static boolean isOwnerOnly(int mode) {
+    static boolean isOwnerOnly(int mode) {
         return (mode & READ_BY_OTHERS) == 0;
     }
 
@@ -116,7 +154,7 @@ final class PrivateEntries {
      * A mode says something about one file only if other files are readable, and if the umask would have made it readable too. Whoever
      * shares a private folder means its private files, whose modes the readers get.
      */
-    private boolean modesAreChosen() throws IOException {
+    boolean modesAreChosen() throws IOException {
         if (modesAreChosen == null) {
             modesAreChosen = !(share && isOwnerOnly(UnixModes.of(root)))
                     && !isOwnerOnly(~UnixModes.umask())

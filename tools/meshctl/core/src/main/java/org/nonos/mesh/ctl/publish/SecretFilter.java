@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -23,6 +24,10 @@ import org.nonos.mesh.zone.selection.SelectionRules;
 /** Lets files pass that look secret, if the user has included them or if their content shows that they are public. */
 final class SecretFilter {
     private static final int MAX_LISTED = 50;
+
+    /** No release needs logs or a desktop's own files, so these are left out without a question if Git ignores them. */
+    private static final Pattern LITTER =
+            Pattern.compile("(?s)(.*/)?([^/]*\\.log([.-][^/]*)?|logs?/|\\.DS_Store|Thumbs\\.db)");
 
     private final boolean includeAll;
     private final SelectionRules includes;
@@ -87,6 +92,8 @@ final class SecretFilter {
     static void refuseOmissions(SortedMap<String, Omission> omitted) {
         List<String> names = omitted.keySet().stream()
                 .filter(it -> omitted.getOrDefault(it, Omission.GIT).isPrecaution())
+                .filter(it -> omitted.get(it) != Omission.GIT_IGNORED
+                        || !LITTER.matcher(it).matches())
                 .toList();
         if (!names.isEmpty()) {
             throw new CtlFailure(

@@ -34,6 +34,9 @@ record ShareCache(Optional<Bytes32> base, List<Bytes32> entries) {
 
     private static final int MAX_BYTES = 64 << 20;
 
+    /** Raise this number when an unchanged file is to be sent with other bytes, so that every file is read again. No name has this byte. */
+    private static final byte RULES = (byte) 0xf8;
+
     static ShareCache load(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES);
@@ -84,7 +87,7 @@ record ShareCache(Optional<Bytes32> base, List<Bytes32> entries) {
 
     static Bytes32 hash(MessageDigest digest, String name, ByteWriter attributes) {
         digest.update(name.getBytes(UTF_8));
-        digest.update((byte) 0);
+        digest.update(RULES);
         return Bytes32.of(digest.digest(attributes.toArray()));
     }
 

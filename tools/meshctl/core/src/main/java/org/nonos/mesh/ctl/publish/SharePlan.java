@@ -102,11 +102,11 @@ final class SharePlan {
     }
 
     /** @param omitted files that were to be sent, and were left out for their content */
-    ShareCache cacheAfter(Bytes32 contentId, Set<String> omitted) {
+    ShareCache cacheAfter(Bytes32 contentId, Map<String, Omission> omitted) {
         return new ShareCache(
                 Optional.of(contentId),
                 hashes.entrySet().stream()
-                        .filter(it -> !omitted.contains(it.getKey()))
+                        .filter(it -> omitted.getOrDefault(it.getKey(), Omission.HELD_BACK) == Omission.HELD_BACK)
                         .map(Map.Entry::getValue)
                         .toList());
     }

@@ -82,10 +82,23 @@ public final class SharedFiles implements AutoCloseable {
         SkippedEntries skipped = selection.skipped;
         DatabaseCheck databases = selection.databases;
         databases.holdBusy(selection.files, policy.busy());
+        // Many programs save through a private temporary file, and readers must not lose a file for that.
+        selection.omitted.replaceAll(
+                (_, why) -> why == Omission.OWNER_ONLY && policy.updates() ? Omission.HELD_BACK : why);
+        List<String> withheld = selection.omitted.keySet().stream()
+                .filter(it -> selection.omitted.get(it) == Omission.HELD_BACK)
+                .map(it -> it.replaceFirst("/$", ""))
+                .toList();
         Checker checker = cache -> {
             Instant now = Instant.now();
-            Function<Set<String>, SharePlan> planner = held ->
-                    new SharePlan(selection.files, selection.folderModes, includeSecrets, policy, cache, held, now);
+            Function<Set<String>, SharePlan> planner = held -> new SharePlan(
+                    selection.files,
+                    selection.folderModes,
+                    includeSecrets,
+                    policy,
+                    cache,
+                    Stream.concat(held.stream(), withheld.stream()).collect(Collectors.toSet()),
+                    now);
             SharePlan plan = planner.apply(skipped.held());
             checks.room()
                     .accept(plan.sentFiles.values().stream()
@@ -170,6 +183,7 @@ public final class SharedFiles implements AutoCloseable {
     public Set<String> unwatched() {
         Map<String, Omission> omitted = checked.content().omitted();
         return omitted.keySet().stream()
+                .filter(it -> omitted.get(it) != Omission.HELD_BACK)
                 .filter(it -> omitted.get(it) != Omission.JOURNAL || omitted.containsKey(Databases.mainFile(it)))
                 .collect(Collectors.toSet());
     }
@@ -207,12 +221,15 @@ public final class SharedFiles implements AutoCloseable {
                     client,
                     body -> extend.apply(plan.base
                             .map(base -> ZoneApi.update(body, options, title(), base.hex()))
-                            .orElseGet(() -> ZoneApi.share(body, options, title()))),
+                            .orElseGet(() -> ZoneApi.share(body, options, title()))
+                            .header(
+                                    ZoneApi.SIZE_HEADER,
+                                    Long.toString(preview("").length()))),
                     _ -> {});
             Optional<Bytes32> contentId = Optional.ofNullable(answer.value().changes())
                     .flatMap(it -> Bytes32.parseHex(it.contentId()).asOptional());
             if (contentId.isPresent() && policy.cache().isPresent()) {
-                plan.cacheAfter(contentId.get(), content.omitted().keySet())
+                plan.cacheAfter(contentId.get(), content.omitted())
                         .save(policy.cache().get());
             }
             return answer;

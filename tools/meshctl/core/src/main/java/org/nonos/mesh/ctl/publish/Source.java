@@ -146,6 +146,7 @@ public final class Source implements AutoCloseable {
             throws IOException {
         selection.warnOfUnmatchedExcludes(System.err);
         selection.warnOfNames();
+        selection.noteBuilds(System.err);
         checks.room()
                 .accept(FolderCapsule.length(
                         selection.folders, selection.files, FileVersion::bytes, PackedLinks.none()));
@@ -158,8 +159,12 @@ public final class Source implements AutoCloseable {
         boolean asDelta = exact
                 && folder.files().keySet().stream()
                         .anyMatch(it -> cache.placeOf(it).isPresent());
-        Source source =
-                new Source(path, new FolderCapsule(folder, links, cache, asDelta), exact ? length : -1, folder, links);
+        Source source = new Source(
+                path,
+                new FolderCapsule(folder, links, selection.ownerOnly(), cache, asDelta),
+                exact ? length : -1,
+                folder,
+                links);
         source.base = cache.base().filter(_ -> asDelta);
         source.databases = selection.databases;
         return source;

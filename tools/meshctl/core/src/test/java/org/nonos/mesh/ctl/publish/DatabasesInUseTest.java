@@ -154,10 +154,10 @@ class DatabasesInUseTest {
 
             writer.finish();
 
-            byte[] closed = Files.readAllBytes(database);
+            byte[] closed = publishedFile(database);
             assertThat(copies.values()).allMatch(it -> Arrays.equals(it, closed));
             assertThat(publishedFolder(USUAL)).isEqualTo(capsule);
-            assertThat(publishedFile(database)).isEqualTo(closed);
+            assertThat(closed).hasSize((int) Files.size(database));
         }
     }
 

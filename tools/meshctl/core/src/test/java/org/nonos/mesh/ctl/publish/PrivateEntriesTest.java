@@ -4,18 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.capsule.zip.ArchiveBytes;
+import org.nonos.mesh.ctl.file.Archive;
+import org.nonos.mesh.install.CapsuleContent;
+import org.nonos.mesh.install.DeclaredFolder;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.platform.process.Programs;
+import org.nonos.mesh.protocol.secret.KnownSecrets;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 class PrivateEntriesTest {
     private static final PackingRules USUAL = new PackingRules(List.of(), false);
@@ -23,9 +31,9 @@ class PrivateEntriesTest {
     private Path repo;
 
     @BeforeEach
-    void createRepository(@TempDir Path work) throws IOException {
+    void createRepository(@TempDir Path work) throws Exception {
         repo = work.resolve("repo");
-        write(".git/HEAD", "main");
+        ((Programs) Programs::execute).require("git", "init", repo.toString());
     }
 
     private Path write(String name, String text) throws IOException {
@@ -61,17 +69,13 @@ class PrivateEntriesTest {
         create("dist/x.js", "node_modules/a/index.js", ".hg/store", "a/.svn/wc.db");
         Files.createSymbolicLink(repo.resolve("shortcut"), Path.of("uploads/1.jpg"));
 
-        for (FolderSelection.Use use : List.of(FolderSelection.Use.CAPSULE, FolderSelection.Use.SHARE)) {
-            assertThat(omitted("", USUAL, use))
-                    .containsOnlyKeys(
-                            "config/secrets.yml",
-                            "lib/prod.tfvars",
-                            "uploads/",
-                            "notes",
-                            "shortcut",
-                            ".hg/",
-                            "a/.svn/");
-        }
+        Set<String> withheld =
+                Set.of("config/secrets.yml", "lib/prod.tfvars", "uploads/", "notes", "shortcut", ".hg/", "a/.svn/");
+        assertThat(omitted("")).containsOnlyKeys(withheld);
+        assertThat(omitted("", USUAL, FolderSelection.Use.SHARE))
+                .containsKeys("dist/", "node_modules/", "app.pyc")
+                .hasSize(withheld.size() + 3);
+        assertThat(omitted("dist", USUAL, FolderSelection.Use.SHARE)).isEmpty();
         assertThat(omitted("", USUAL, FolderSelection.Use.LOCAL)).containsOnlyKeys(".hg/", "a/.svn/");
     }
 
@@ -79,9 +83,7 @@ class PrivateEntriesTest {
     @Tag("slow")
     void thePatternsThatGitAppliesToAllRepositoriesCountLast() throws Exception {
         Path global = Files.writeString(repo.resolveSibling("ignore"), "*.tfvars");
-        Files.delete(repo.resolve(".git/HEAD"));
         Programs git = Programs::execute;
-        git.require("git", "init", repo.toString());
         git.require("git", "-C", repo.toString(), "config", "core.excludesFile", global.toString());
         write(".gitignore", "!demo.tfvars");
         create("app/prod.tfvars", "app/demo.tfvars");
@@ -124,6 +126,34 @@ class PrivateEntriesTest {
     }
 
     @Test
+    void aPatternCountsInsidePackagesThatAreNotIgnored() throws IOException {
+        write(".gitignore", "/vendor/license-key.txt\noutput/");
+        create("vendor/license-key.txt", "vendor/lib.php", "output/customers.csv");
+
+        assertThat(omitted("")).containsOnlyKeys("vendor/license-key.txt", "output/");
+    }
+
+    @Test
+    void anIncludedSecretStaysPrivateWhereItIsUnpacked(@TempDir Path server) throws Exception {
+        create("index.html");
+        UnixModes.set(write(".env", "KEY=1"), 0600);
+        PackingRules rules = new PackingRules(List.of(), List.of(".env"), false, false);
+        FolderSelection selection = FolderSelection.of(repo, rules, FolderSelection.Use.CAPSULE, false);
+        ScannedFolder folder = ScannedFolder.scan(selection, KnownSecrets.NONE, _ -> {});
+        try (InputStream zip = new FolderCapsule(
+                        folder, PackedLinks.none(), selection.ownerOnly(), ReleaseCache.none(), false);
+                DeclaredFolder declared = new DeclaredFolder(server, _ -> {})) {
+            byte[] bytes = zip.readAllBytes();
+            Archive.unpack(Files.write(server.resolve("app.zip"), bytes), server.resolve("got"), false, false, _ -> {});
+            declared.show(Bytes32.ZERO, () -> new CapsuleContent("app.zip", ArchiveBytes.of(bytes)));
+        }
+
+        assertThat(UnixModes.of(server.resolve("got/.env"))).isEqualTo(0600);
+        assertThat(UnixModes.of(server.resolve("current/.env"))).isEqualTo(0600);
+        assertThat(UnixModes.of(server.resolve("current/index.html"))).isEqualTo(0644);
+    }
+
+    @Test
     void aBuildMayIgnoreItself() throws IOException {
         write("dist/.gitignore", "*\n!.gitignore");
         create("dist/app.js");
@@ -160,7 +190,13 @@ class PrivateEntriesTest {
 
     @Test
     void aReleaseStopsUntilEachFileIsIncludedOrExcluded() throws IOException {
-        write(".gitignore", "db.sqlite3\nseed.sql");
+        write(".gitignore", "db.sqlite3\nseed.sql\n*.log");
+        write("npm-debug.log", "text");
+        try (Source source = Source.ofFolder(repo, USUAL, Source.Checks.FORMATS_ONLY)) {
+            source.requireComplete();
+            assertThat(source.omitted()).containsKey("npm-debug.log");
+        }
+        Files.delete(repo.resolve("npm-debug.log"));
         create("index.html", "db.sqlite3", "seed.sql");
         UnixModes.set(write("token", "text"), 0600);
         try (Source source = Source.ofFolder(repo, USUAL, Source.Checks.FORMATS_ONLY)) {
@@ -168,7 +204,7 @@ class PrivateEntriesTest {
                     .hasMessageContainingAll("db.sqlite3 (Git ignores it)", "token (only its owner can read it)");
         }
 
-        write(".meshignore", "!seed.sql");
+        write(".meshignore", "!seed.sql\n!.meshignore");
         PackingRules decided = new PackingRules(List.of("db.sqlite3"), List.of("token"), false, false);
         assertThat(omitted("", decided, FolderSelection.Use.CAPSULE))
                 .isEqualTo(Map.of("db.sqlite3", Omission.EXCLUDE_OPTION));

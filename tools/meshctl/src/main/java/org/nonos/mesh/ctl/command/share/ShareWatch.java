@@ -218,7 +218,12 @@ final class ShareWatch {
         try (SharedFiles files = scanner.apply(
                 round,
                 new ReadPolicy(
-                        Optional.of(ReadPolicy.cacheOf(node.data, name)), false, !source.noTimes(), busy, true))) {
+                        Optional.of(ReadPolicy.cacheOf(node.data, name)),
+                        false,
+                        !source.noTimes(),
+                        busy,
+                        true,
+                        true))) {
             events.exclude(excludedFolders(round));
             events.ignore(ignored(files, source.paths()));
             // The scan may have taken minutes.

@@ -25,4 +25,9 @@ public interface FollowedLabels {
      * @param zoneHash the value of {@code link.address().id().hash()} for the zone's link
      */
     Optional<Followed> find(Bytes32 zoneHash, Label label);
+
+    /** Returns the name by which this node reaches the label of a site or seed. It contains the zone's address if the follow has a link of its own. */
+    default Optional<String> secretNameOf(String follow) {
+        return Optional.empty();
+    }
 }

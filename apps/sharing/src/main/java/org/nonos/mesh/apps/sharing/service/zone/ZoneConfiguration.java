@@ -24,6 +24,7 @@ import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.PinStore;
+import org.nonos.mesh.gateway.service.key.RestoreMark;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.traffic.MonthlyTraffic;
 import org.nonos.mesh.gateway.traffic.TrafficStage;
@@ -126,6 +127,7 @@ public class ZoneConfiguration {
             ZoneProperties properties,
             GatewayOutside outside,
             MonthlyTraffic traffic,
+            RestoreMark restored,
             Environment environment) {
         NodeRoles roles = fromDisk(() -> NodeRoles.open(
                 context,
@@ -133,6 +135,9 @@ public class ZoneConfiguration {
                 new OnionHosting(hidden, network, links),
                 disk.storage(),
                 properties.limits(MeteredDefaults.isMetered(environment))));
+        if (restored.isSet()) {
+            roles.mirror().grants().suspendAll();
+        }
         traffic.subscribe(stage -> roles.mirrorUpkeep().saveTraffic(stage.isAtLeast(TrafficStage.SAVING)));
         network.connect(roles);
         outside.connect(network);

@@ -64,6 +64,12 @@ record ZoneFindings(NodeRoles roles, LabelledCapsules capsules, ZoneDisk disk, Z
                                 + " show to find the mirror."));
         refreshLabels(findings, owned);
         findings.when(
+                roles.mirror().grants().hasSuspended(),
+                Finding.warning(
+                        "GATEWAY-MIRROR-SUSPENDED",
+                        "A ticket or the quota for strangers has come back with a backup, and does not work until you confirm it.",
+                        "Run mesh mirror list. Then run mesh mirror confirm GRANT or mesh mirror revoke GRANT for each."));
+        findings.when(
                 roles.ownerUpkeep().awaitsClock(),
                 Finding.warning(
                         "GATEWAY-ZONE-CLOCK",

@@ -28,9 +28,11 @@ public final class TarSelection {
     private final SelectionRules defaults;
     private final String rootName;
     private final boolean includeSecrets;
+    private final boolean buildsPass;
     private int patternBytes;
 
-    private TarSelection(String rootName, boolean includeSecrets) {
+    private TarSelection(String rootName, boolean includeSecrets, boolean buildsPass) {
+        this.buildsPass = buildsPass;
         this.defaults = SelectionRules.of(List.of(), includeSecrets);
         this.rootName = rootName;
         this.includeSecrets = includeSecrets;
@@ -41,10 +43,11 @@ public final class TarSelection {
      *
      * @param archive an ignore file is whole, and precedes everything else in and below its folder
      * @param rootName of the folder that holds it all; empty if there is none
+     * @param release whether the files are published as a release, in which ignored builds pass
      */
-    public static Map<String, Exclusion> leftOut(InputStream archive, String rootName, boolean includeSecrets)
-            throws IOException {
-        TarSelection selection = new TarSelection(rootName, includeSecrets);
+    public static Map<String, Exclusion> leftOut(
+            InputStream archive, String rootName, boolean includeSecrets, boolean release) throws IOException {
+        TarSelection selection = new TarSelection(rootName, includeSecrets, release);
         Map<String, Exclusion> leftOut = new LinkedHashMap<>();
         StrictTarReader tar = new StrictTarReader(archive);
         int entries = 0;
@@ -99,7 +102,7 @@ public final class TarSelection {
     }
 
     private GitIgnores gitIgnoresIn(String prefix) {
-        GitIgnores git = GitIgnores.NONE.enter(rootName, gitPatternsOf(""));
+        GitIgnores git = GitIgnores.outside(buildsPass).enterChosen(rootName, gitPatternsOf(""));
         for (int start = 0; start < prefix.length() && !gitFilesByPrefix.isEmpty(); ) {
             int end = prefix.indexOf('/', start);
             git = git.enter(prefix.substring(start, end), gitPatternsOf(prefix.substring(0, end + 1)));

@@ -3,7 +3,7 @@ package org.nonos.mesh.apps.sharing.zone.archive;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.zone.selection.SqliteSignatures;
 
-/** Refuses the SQLite databases that a browser cannot upload whole. */
+/** Refuses the SQLite databases that a browser cannot upload whole, or would upload with deleted rows. */
 final class UploadedDatabases {
     private UploadedDatabases() {}
 
@@ -23,6 +23,12 @@ final class UploadedDatabases {
                     ZoneFailure.Reason.BAD_INPUT,
                     path + " is an SQLite database whose latest changes may lie in a file beside it."
                             + " Choose its whole folder, or use the mesh command, which copies an open database safely.");
+        }
+        if (SqliteSignatures.hasFreePages(head)) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.BAD_INPUT,
+                    path + " is an SQLite database that may still contain deleted rows."
+                            + " Run VACUUM on it, or use the mesh command, which leaves such rows out.");
         }
     }
 }

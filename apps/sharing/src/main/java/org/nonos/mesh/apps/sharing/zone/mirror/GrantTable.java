@@ -6,7 +6,9 @@ import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
+import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
 import org.nonos.mesh.apps.sharing.zone.store.RowTable;
+import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneHead;
@@ -20,10 +22,15 @@ public final class GrantTable {
     private final RowTable<Grant> table;
     private final long configuredOpenBytes;
 
+    /** These grants came from a backup, and count as revoked until the operator sets their quota again. */
+    private final RowTable<Boolean> suspended;
+
     /** @param configuredOpenBytes above 0, it overrides the stored quota for strangers */
     public GrantTable(ZoneContext context, RowTable.Source tables, long configuredOpenBytes) {
         this.context = context;
         this.table = tables.open("grants", Grant.FORMAT);
+        this.suspended =
+                tables.open("grants-restored", new RowFormat<Boolean>((_, out) -> out.u8(1), ByteReader::flag));
         this.configuredOpenBytes = configuredOpenBytes;
     }
 
@@ -45,11 +52,36 @@ public final class GrantTable {
 
     public Grant open() {
         Grant configured = new Grant(Grant.OPEN_ID, Grant.Kind.OPEN, "", configuredOpenBytes, Optional.empty());
-        return configuredOpenBytes > 0 ? configured : table.get(Grant.OPEN_ID).orElse(configured);
+        return configuredOpenBytes > 0 ? configured : usable(Grant.OPEN_ID).orElse(configured);
     }
 
     public Optional<Grant> find(Bytes32 id) {
-        return id.equals(Grant.OPEN_ID) ? Optional.of(open()) : table.get(id);
+        return id.equals(Grant.OPEN_ID) ? Optional.of(open()) : usable(id);
+    }
+
+    private Optional<Grant> usable(Bytes32 id) {
+        return table.get(id)
+                .map(it -> suspended.keys().contains(id) ? new Grant(id, it.kind(), it.note(), 0, it.source()) : it);
+    }
+
+    /** Suspends the tickets and the quota for strangers, because the operator may have ended them since the backup. */
+    public void suspendAll() {
+        table.values()
+                .filter(it -> it.kind() != Grant.Kind.SEED && it.quotaBytes() > 0)
+                .toList()
+                .forEach(it -> suspended.put(it.id(), true));
+    }
+
+    public boolean hasSuspended() {
+        return suspended.keys().stream().anyMatch(it -> suspended(it).isPresent());
+    }
+
+    /** Returns the grant with the quota that it had, if it is suspended. */
+    public Optional<Grant> suspended(Bytes32 id) {
+        return suspended
+                .get(id)
+                .flatMap(_ -> table.get(id))
+                .filter(it -> it.kind() != Grant.Kind.OPEN || configuredOpenBytes == 0);
     }
 
     /**
@@ -76,7 +108,11 @@ public final class GrantTable {
     }
 
     public List<Grant> all() {
-        return Stream.concat(Stream.of(open()), table.values().filter(it -> it.kind() != Grant.Kind.OPEN))
+        return Stream.concat(
+                        Stream.of(open()),
+                        table.values()
+                                .filter(it -> it.kind() != Grant.Kind.OPEN)
+                                .flatMap(it -> usable(it.id()).stream()))
                 .toList();
     }
 
@@ -98,10 +134,12 @@ public final class GrantTable {
                             + " tickets and seeds; remove one with mesh mirror revoke --purge.");
         }
         table.put(grant.id(), grant);
+        suspended.remove(grant.id());
         return grant;
     }
 
     void remove(Bytes32 id) {
         table.remove(id);
+        suspended.remove(id);
     }
 }

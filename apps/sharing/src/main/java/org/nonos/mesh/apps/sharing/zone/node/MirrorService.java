@@ -15,8 +15,11 @@ import org.nonos.mesh.zone.Ticket;
 
 /** What an operator does with the zones that this node stores for others: tickets, quotas, seeding and the deny list. */
 public final class MirrorService {
-    /** @param web the grant's budget for browsers, if it has one */
-    public record GrantView(Grant grant, QuotaLedger.Usage usage, Optional<WebBudgets.Budget> web) {}
+    /**
+     * @param web the grant's budget for browsers, if it has one
+     * @param suspended whether it came from a backup, and counts as revoked until its quota is set again
+     */
+    public record GrantView(Grant grant, QuotaLedger.Usage usage, Optional<WebBudgets.Budget> web, boolean suspended) {}
 
     /**
      * @param copies how many copies this mirror counts, its own included
@@ -40,10 +43,12 @@ public final class MirrorService {
     }
 
     private GrantView view(Grant grant) {
+        Optional<Grant> suspended = store.grants().suspended(grant.id());
         return new GrantView(
-                grant,
+                suspended.orElse(grant),
                 store.ledger().of(grant.id()),
-                roles.webMirror().budgets().of(grant.id()));
+                roles.webMirror().budgets().of(grant.id()),
+                suspended.isPresent());
     }
 
     /** @param webBytes the monthly traffic for browsers; with 0, the ticket's zones are not served to them */

@@ -308,6 +308,7 @@ public final class OwnerService {
     public void forgetMirror(NodeId mirror) {
         store.commitAll();
         roles.tickets().remove(mirror);
+        roles.ownerUpkeep().statuses().forget(mirror);
     }
 
     /** Returns the mirrors that this node uses without relays. */

@@ -2,6 +2,7 @@ package org.nonos.mesh.apps.sharing.zone.owner;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.nonos.mesh.apps.sharing.zone.EntrySink;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneChanges;
@@ -21,6 +22,11 @@ public interface FileSource {
     /** Returns the folder's name for its readers. The empty text removes the name, and no value keeps the previous one. */
     default Optional<String> folderName() {
         return Optional.empty();
+    }
+
+    /** Returns about how many bytes the sent files have, if that is known. */
+    default OptionalLong expectedBytes() {
+        return OptionalLong.empty();
     }
 
     /** Is told what was written, which may still be refused. */

@@ -3,6 +3,7 @@ package org.nonos.mesh.apps.sharing.zone.owner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.nonos.mesh.apps.sharing.zone.EntrySink;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.FileAttributes;
@@ -59,6 +60,11 @@ record FilteredSource(FileSource files, SelectionRules rules) implements FileSou
     @Override
     public Optional<String> folderName() {
         return files.folderName();
+    }
+
+    @Override
+    public OptionalLong expectedBytes() {
+        return files.expectedBytes();
     }
 
     @Override

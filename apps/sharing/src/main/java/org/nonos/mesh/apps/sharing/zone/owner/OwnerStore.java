@@ -22,6 +22,7 @@ import org.nonos.mesh.apps.sharing.zone.remote.HeadAnswers;
 import org.nonos.mesh.apps.sharing.zone.store.PackStore;
 import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
 import org.nonos.mesh.apps.sharing.zone.store.RowTable;
+import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -50,6 +51,10 @@ public final class OwnerStore {
     private final RowTable<RootKey> roots;
     private final RowTable<ZoneNotes> notes;
     private final RowTable<ZoneSource> sources;
+
+    /** The newest version of these zones was written before a recovery, perhaps with exclusions that this node does not know. */
+    private final RowTable<Boolean> recovered;
+
     private final CombinedZones combined;
     private final ZoneHistory history;
     private final PackStore packs;
@@ -70,6 +75,7 @@ public final class OwnerStore {
                         in -> RowFormat.stored(RootKey.decode(in.bytes(in.remaining())))));
         this.notes = tables.open("notes", ZoneNotes.FORMAT);
         this.sources = tables.open("sources", ZoneSource.FORMAT);
+        this.recovered = tables.open("recovered", new RowFormat<Boolean>((_, out) -> out.u8(1), ByteReader::flag));
         this.combined = new CombinedZones(tables);
         this.history = history;
         this.packs = packs;
@@ -189,6 +195,16 @@ public final class OwnerStore {
         }
     }
 
+    /** Forgets a zone's folder, which is as old as the backup, and has its next update checked for files that were excluded since. */
+    synchronized void markRecovered(OwnedZone zone) {
+        recovered.put(zone.hash(), true);
+        remember(zone.name(), sourceOf(zone.name()).withoutPaths());
+    }
+
+    boolean isRecovered(Bytes32 zone) {
+        return recovered.keys().contains(zone);
+    }
+
     public ZoneNotes notesOf(Bytes32 zone) {
         return staged.of(zone).map(StagedShare::notes).or(() -> notes.get(zone)).orElse(ZoneNotes.NONE);
     }
@@ -257,6 +273,7 @@ public final class OwnerStore {
         tickets.commit(zone, share.choice());
         saveSource(share.next().name(), share.source());
         saveVersion(share.next(), share.root(), share.purges());
+        recovered.remove(zone);
         annotate(zone, _ -> share.notes());
     }
 
@@ -399,6 +416,7 @@ public final class OwnerStore {
     synchronized void remove(Bytes32 zone) {
         roots.remove(zone);
         notes.remove(zone);
+        recovered.remove(zone);
         combined.forget(zone);
         table.remove(zone);
         labels.remove(zone);

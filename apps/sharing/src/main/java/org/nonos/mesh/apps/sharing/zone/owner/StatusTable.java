@@ -6,9 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.apps.sharing.zone.Mailbox;
 import org.nonos.mesh.apps.sharing.zone.ZoneExecutor;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** The status of each owned zone. What a visit reports counts only if the zone has not been changed since the visit began. */
@@ -89,7 +93,21 @@ public final class StatusTable {
 
     /** Removes a warning whose cause a command has removed. */
     synchronized void clear(Bytes32 zone, OwnerWarning.Kind kind) {
-        Optional.ofNullable(changes.get(zone)).ifPresent(it -> it.status = it.status.without(kind));
+        Optional.ofNullable(changes.get(zone))
+                .ifPresent(it -> it.status = it.status.without(warning -> warning.kind() == kind));
+    }
+
+    /** Removes the warnings about a mirror that the user has given up. A mirror that may still show removed files stays named. */
+    public synchronized void forget(NodeId mirror) {
+        Set<OwnerWarning> obsolete = Stream.of(
+                        OwnerWarning.Kind.MIRROR_ABSENT,
+                        OwnerWarning.Kind.MIRROR_FULL,
+                        OwnerWarning.Kind.MIRROR_STORAGE_FAILED,
+                        OwnerWarning.Kind.MIRROR_REFUSES,
+                        OwnerWarning.Kind.KEY_NOT_KEPT)
+                .map(kind -> new OwnerWarning(kind, mirror))
+                .collect(Collectors.toSet());
+        changes.values().forEach(it -> it.status = it.status.without(obsolete::contains));
     }
 
     synchronized void remove(Bytes32 zone) {

@@ -31,6 +31,7 @@ final class VersionWriter {
     private final PackStore packs;
     private final Bytes32 zone;
     private final StringJoiner topNames = new StringJoiner(", ");
+    private ZoneChanges changes = new ZoneChanges(0, 0, 0, 0);
 
     VersionWriter(ZoneContext context, PackStore packs, Bytes32 zone) {
         this.context = context;
@@ -64,10 +65,9 @@ final class VersionWriter {
             ZoneReader written = read(result.snapshot());
             written.list("", "", ZoneNotes.MAX_TITLE_CHARS)
                     .forEach(entry -> topNames.add(entry.path() + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : "")));
+            changes = changes(before.files(), written);
             source.written(new FileSource.Summary(
-                    changes(before.files(), written),
-                    before.files().equals(Optional.of(result.snapshot())),
-                    contentId(result.snapshot())));
+                    changes, before.files().equals(Optional.of(result.snapshot())), contentId(result.snapshot())));
             return new WrittenVersion(
                     new ZoneContent(Optional.of(result.snapshot()), before.service(), before.labels()),
                     written.entryCount(),
@@ -87,6 +87,10 @@ final class VersionWriter {
     private static ZoneWriter.Result writeFiles(ZoneWriter writer, ShareRequest request, FileSource source)
             throws IOException {
         source.folderName().ifPresent(writer::nameFolder);
+        // Small packs show the size more exactly, so a share that is never updated does without them.
+        if (request.name().isPresent() && !request.fresh()) {
+            source.expectedBytes().ifPresent(writer::expect);
+        }
         source.writeTo(new EntrySink() {
             @Override
             public void add(ZoneEntry entry, FileAttributes attributes, InputStream content) throws IOException {
@@ -115,6 +119,11 @@ final class VersionWriter {
                     ZoneFailure.Reason.BAD_INPUT,
                     "The archive keeps a file without its folder; keep or send that too.");
         }
+    }
+
+    /** Returns how the written version differs from the previous one. */
+    ZoneChanges changes() {
+        return changes;
     }
 
     /** The first files and folders that were written at the top level. */

@@ -19,6 +19,7 @@ import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.WorkingKey;
+import org.nonos.mesh.zone.ZoneChanges;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneReader;
 
@@ -129,12 +130,9 @@ public final class ZoneOwner {
                 request,
                 FilteredSource.of(files, sourceOf(target, attempt)),
                 parts.mirrors().uploadEarly(target.key().address().id(), copies));
-        if (version.empties(before) && !request.force()) {
-            throw ZoneFailure.conflict(
-                    ErrorCodes.SHARE_SHRUNK,
-                    "This update would remove all or nearly all of the zone, also on the machines that"
-                            + " follow it, so nothing was shared. Check the source, such as whether its disk is"
-                            + " mounted; mesh share --force shares it anyway.");
+        if (!request.force()) {
+            UpdateGuards.requireContent(before, version);
+            guard(target, attempt, writer.changes());
         }
         ZoneNotes notes = new ZoneNotes(title.isBlank() ? writer.topNames() : title, 0);
         attempt.stage(
@@ -153,6 +151,16 @@ public final class ZoneOwner {
                             request.fresh() && same.isEmpty(),
                             lastNewChunk(zone, version, before)));
                 }));
+    }
+
+    private void guard(Target target, ShareAttempt attempt, ZoneChanges changes) {
+        ZoneSource remembered = store.sourceOf(target.name());
+        new UpdateGuards(remembered, sourceOf(target, attempt), changes).requireSameFolder();
+        if (store.find(target.zone()).filter(OwnedZone::isOvertaken).isPresent()) {
+            new UpdateGuards(remembered.withoutPaths(), sourceOf(target, attempt), changes).requireNoAdditions();
+        } else if (store.isRecovered(target.zone())) {
+            new UpdateGuards(remembered, sourceOf(target, attempt), changes).requireNoAdditions();
+        }
     }
 
     /** An upload that names no source makes the remembered paths untrue, and a watch of those paths must not overwrite it. */

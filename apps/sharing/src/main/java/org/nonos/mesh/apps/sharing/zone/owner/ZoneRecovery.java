@@ -113,8 +113,7 @@ public final class ZoneRecovery {
                 parts.deposits().replaceSecret();
             }
             if (owned.isOvertaken()) {
-                // The folder at the remembered place is as old as the backup.
-                store.remember(owned.name(), store.sourceOf(owned.name()).withoutPaths());
+                store.markRecovered(owned);
             }
             store.history().add(store.update(zone, it -> it.adopting(version)));
         });
@@ -156,6 +155,9 @@ public final class ZoneRecovery {
                             Optional.empty()),
                     next,
                     Optional.of(answers));
+            if (choice == Choice.ADOPT && old.map(OwnedZone::isOvertaken).orElse(true)) {
+                store.markRecovered(store.require(zone));
+            }
         });
     }
 

@@ -1,6 +1,7 @@
 package org.nonos.mesh.apps.sharing.zone.owner;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.nonos.mesh.zone.ZoneHead;
 
 /**
@@ -52,13 +53,13 @@ public record ZoneStatus(
         return problems.stream().anyMatch(it -> it.kind() == kind);
     }
 
-    ZoneStatus without(OwnerWarning.Kind kind) {
+    ZoneStatus without(Predicate<OwnerWarning> obsolete) {
         return new ZoneStatus(
                 state,
                 directories,
                 sentBytes,
                 totalBytes,
-                problems.stream().filter(it -> it.kind() != kind).toList(),
+                problems.stream().filter(obsolete.negate()).toList(),
                 overtaken);
     }
 

@@ -18,12 +18,18 @@ import org.nonos.mesh.zone.ZoneReader;
  *
  * @param file empty for a folder
  * @param entries 1 for a file; otherwise all that the folder contains
+ * @param folderName is the owner's name for the whole shared folder, and is empty for any part of it
  */
-public record Selection(String path, Optional<ZoneEntry> file, int entries, long bytes) {
+public record Selection(String path, Optional<ZoneEntry> file, int entries, long bytes, String folderName) {
+
+    public Selection(String path, Optional<ZoneEntry> file, int entries, long bytes) {
+        this(path, file, entries, bytes, "");
+    }
 
     static Selection of(ZoneReader reader, String path) throws IOException {
         if (path.isEmpty() && !reader.isSingleFile()) {
-            return new Selection(path, Optional.empty(), reader.entryCount(), reader.contentBytes());
+            return new Selection(
+                    path, Optional.empty(), reader.entryCount(), reader.contentBytes(), reader.folderName());
         }
         List<ZoneEntry> found = new ArrayList<>();
         if (path.isEmpty()) {

@@ -32,7 +32,7 @@ class TarSelectionTest {
                 tar.closeArchiveEntry();
             }
         }
-        return TarSelection.leftOut(new ByteArrayInputStream(out.toByteArray()), root, includeSecrets);
+        return TarSelection.leftOut(new ByteArrayInputStream(out.toByteArray()), root, includeSecrets, true);
     }
 
     @Test
@@ -65,7 +65,7 @@ class TarSelectionTest {
                 .isEmpty();
         assertThat(leftOut("", false, "old.db=SQLite format 3\0\20\0\1\1")).isEmpty();
         assertThat(leftOut("crm", false, ".meshignore=crm.db*", inWalMode, log))
-                .containsOnlyKeys("crm.db", "crm.db-wal");
+                .containsOnlyKeys(".meshignore", "crm.db", "crm.db-wal");
     }
 
     @Test
@@ -84,7 +84,7 @@ class TarSelectionTest {
                         "a/b/k.log",
                         "a/b/c.log",
                         "ab/k.log"))
-                .containsOnlyKeys("a/.meshignore", "a/b/c.log", "ab/k.log");
+                .containsOnlyKeys(".meshignore", "a/.meshignore", "a/b/c.log", "ab/k.log");
         assertThatThrownBy(() -> leftOut("", false, "a/.meshignore=./b"))
                 .isInstanceOf(ZoneFailure.class)
                 .hasMessageContaining("a/.meshignore, line 1");

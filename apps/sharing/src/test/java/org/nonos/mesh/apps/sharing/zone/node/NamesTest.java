@@ -3,9 +3,10 @@ package org.nonos.mesh.apps.sharing.zone.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
@@ -106,7 +107,7 @@ class NamesTest extends WithMesh {
         owner.roles.owner().recovery().adopt(owner.owned(link));
         owner.setLabel("blog", "self", link);
         assertThat(mesh.add().get(link + "?min=1.3")).isEqualTo(newer);
-        owner.share("blog", Arrays.copyOf(newer, MB + 1));
+        owner.share("blog", new TreeMap<>(Map.of("f", newer, "g", new byte[1])));
         assertThat(owner.owned(link).written().addedBytes()).isLessThan(MB / 10);
         assertThat(owner.status(link).overtaken()).isFalse();
     }

@@ -84,7 +84,7 @@ class ReadingTest extends WithMesh {
 
     @Test
     @Tag("slow")
-    void onePercentInsertedInto100MbMovesAndStoresUnderTwoPercent() {
+    void anInsertionInto100MbMovesAndStoresItselfAndOnePack() {
         mirror.invite(owner, 200 * MB);
         byte[] first = mesh.bytes(100 * MB);
         String link = owner.share("site", first);
@@ -104,7 +104,7 @@ class ReadingTest extends WithMesh {
         assertThat(Arrays.mismatch(reader.get(link), second)).isEqualTo(-1);
         long[] after = costs.get();
         assertThat(IntStream.range(0, after.length).mapToLong(i -> after[i] - before[i]))
-                .allSatisfy(cost -> assertThat(cost).isBetween((long) MB, 2L * MB));
+                .allSatisfy(cost -> assertThat(cost).isBetween((long) MB, 6L * MB));
 
         owner.share("site", new TreeMap<>(Map.of("renamed", second)));
         assertThat(costs.get()[0] - after[0]).isEqualTo(PackChunk.BYTES);

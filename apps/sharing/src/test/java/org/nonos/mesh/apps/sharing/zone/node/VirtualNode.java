@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.nonos.mesh.apps.sharing.service.zone.disk.ZoneDisk;
+import org.nonos.mesh.apps.sharing.zone.EntrySink;
 import org.nonos.mesh.apps.sharing.zone.InlineExecutor;
 import org.nonos.mesh.apps.sharing.zone.Repairs;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
@@ -29,6 +31,7 @@ import org.nonos.mesh.apps.sharing.zone.ZoneEvent;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
 import org.nonos.mesh.apps.sharing.zone.mirror.Grant;
+import org.nonos.mesh.apps.sharing.zone.owner.FileSource;
 import org.nonos.mesh.apps.sharing.zone.owner.HiddenServices;
 import org.nonos.mesh.apps.sharing.zone.owner.OwnedZone;
 import org.nonos.mesh.apps.sharing.zone.owner.ShareRequest;
@@ -238,6 +241,24 @@ public final class VirtualNode implements HiddenServices {
         return share(name, new TreeMap<>(Map.of("f", content)));
     }
 
+    private record GivenFiles(SortedMap<String, byte[]> files) implements FileSource {
+        @Override
+        public void writeTo(EntrySink sink) throws IOException {
+            for (Map.Entry<String, byte[]> file : files.entrySet()) {
+                ZoneEntry.Kind kind = file.getKey().endsWith("/") ? ZoneEntry.Kind.FOLDER : ZoneEntry.Kind.FILE;
+                sink.add(
+                        new ZoneEntry(file.getKey().replaceAll("/$", ""), kind, file.getValue().length),
+                        new ByteArrayInputStream(file.getValue()));
+            }
+        }
+
+        @Override
+        public OptionalLong expectedBytes() {
+            return OptionalLong.of(
+                    files.values().stream().mapToLong(it -> it.length).sum());
+        }
+    }
+
     /** A path that ends in a slash is a folder. */
     String share(String name, SortedMap<String, byte[]> files) {
         try {
@@ -252,16 +273,7 @@ public final class VirtualNode implements HiddenServices {
                                     false,
                                     choice,
                                     mirrors),
-                            sink -> {
-                                for (Map.Entry<String, byte[]> file : files.entrySet()) {
-                                    ZoneEntry.Kind kind =
-                                            file.getKey().endsWith("/") ? ZoneEntry.Kind.FOLDER : ZoneEntry.Kind.FILE;
-                                    sink.add(
-                                            new ZoneEntry(
-                                                    file.getKey().replaceAll("/$", ""), kind, file.getValue().length),
-                                            new ByteArrayInputStream(file.getValue()));
-                                }
-                            });
+                            new GivenFiles(files));
             return ZoneLink.to(roles.owned().require(zone).address()).secretText();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -67,7 +67,8 @@ final class MirrorMapper {
                 usage.bytes(),
                 usage.zones(),
                 web.map(WebBudgets.Budget::monthlyBytes).orElse(0L),
-                web.map(WebBudgets.Budget::sentBytes).orElse(0L));
+                web.map(WebBudgets.Budget::sentBytes).orElse(0L),
+                view.suspended());
     }
 
     static MirrorJson of(TicketTable.HeldTicket held) {

@@ -30,15 +30,17 @@ import reactor.core.publisher.Mono;
 record SelectFiles() {
     @PostMapping(path = "/selections", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     Mono<SelectionJson> selectFiles(
-            @RequestParam(defaultValue = "false") boolean includeSecrets, ServerHttpRequest request) {
-        return ZoneCalls.call(() -> select(request, includeSecrets));
+            @RequestParam(defaultValue = "false") boolean includeSecrets,
+            @RequestParam(defaultValue = "false") boolean release,
+            ServerHttpRequest request) {
+        return ZoneCalls.call(() -> select(request, includeSecrets, release));
     }
 
-    private static SelectionJson select(ServerHttpRequest request, boolean includeSecrets) {
+    private static SelectionJson select(ServerHttpRequest request, boolean includeSecrets, boolean release) {
         String title = Objects.requireNonNullElse(request.getHeaders().getFirst(ZoneApi.TITLE_HEADER), "");
         try (InputStream body = RequestBodies.open(request.getBody())) {
             Map<String, String> reasons = new LinkedHashMap<>();
-            TarSelection.leftOut(body, URLDecoder.decode(title, UTF_8), includeSecrets)
+            TarSelection.leftOut(body, URLDecoder.decode(title, UTF_8), includeSecrets, release)
                     .forEach((path, why) -> reasons.put(path, why.code()));
             return new SelectionJson(reasons);
         } catch (IOException | IllegalArgumentException e) {

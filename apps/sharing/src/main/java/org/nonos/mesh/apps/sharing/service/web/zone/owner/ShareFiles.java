@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,7 @@ import org.nonos.mesh.gateway.service.web.SlowUploads;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneException;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -45,10 +47,11 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "Shares a tar archive made by GNU `tar --sort=name`. It responds once mirrors have the files."
-                + " The form-encoded header `Mesh-Title` names the files in this node's list. The form-encoded"
-                + " header `Mesh-Folder-Name` is the folder's name that readers see. An update without it keeps the"
-                + " previous name, unless it is `fresh`.")
+        summary =
+                "Shares a tar archive made by GNU `tar --sort=name`. It responds once mirrors have the files."
+                        + " The form-encoded header `Mesh-Title` names the files in this node's list. The form-encoded"
+                        + " header `Mesh-Folder-Name` is the folder's name that readers see. An update without it keeps the"
+                        + " previous name, unless it is `fresh`. Without a `Content-Length`, give the size of the files in the header `Mesh-Size`, so that later edits upload little.")
 record ShareFiles(OwnerService owner, SecretGuard secrets, AttemptTable attempts) {
 
     /** An update of a large zone holds about 40 MiB. */
@@ -123,7 +126,10 @@ record ShareFiles(OwnerService owner, SecretGuard secrets, AttemptTable attempts
                     attempt,
                     header(request, ZoneApi.TITLE_HEADER).orElse(""),
                     new Upload(
-                            new TarSource(body, secrets::scanner), base, header(request, ZoneApi.FOLDER_NAME_HEADER)),
+                            new TarSource(body, secrets::scanner),
+                            base,
+                            header(request, ZoneApi.FOLDER_NAME_HEADER),
+                            expectedBytes(request)),
                     body);
         } catch (ZoneFailure e) {
             throw ZoneCalls.failure(e);
@@ -150,6 +156,13 @@ record ShareFiles(OwnerService owner, SecretGuard secrets, AttemptTable attempts
             }
             throw e;
         }
+    }
+
+    private static OptionalLong expectedBytes(ServerHttpRequest request) {
+        return header(request, ZoneApi.SIZE_HEADER).or(() -> header(request, HttpHeaders.CONTENT_LENGTH)).stream()
+                .filter(it -> it.matches("\\d{1,15}"))
+                .mapToLong(Long::parseLong)
+                .findFirst();
     }
 
     private static Optional<String> header(ServerHttpRequest request, String name) {

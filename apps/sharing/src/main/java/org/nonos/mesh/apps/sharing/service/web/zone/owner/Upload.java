@@ -2,6 +2,7 @@ package org.nonos.mesh.apps.sharing.service.web.zone.owner;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.zone.ChangesJson;
@@ -17,9 +18,11 @@ final class Upload implements FileSource {
     private final FileSource files;
     private final Optional<Bytes32> base;
     private final Optional<String> folderName;
+    private final OptionalLong expectedBytes;
     private @Nullable ChangesJson changes;
 
-    Upload(FileSource files, @Nullable String base, Optional<String> folderName) {
+    Upload(FileSource files, @Nullable String base, Optional<String> folderName, OptionalLong expectedBytes) {
+        this.expectedBytes = expectedBytes;
         this.folderName = folderName;
         this.files = files;
         this.base = Optional.ofNullable(base)
@@ -42,6 +45,11 @@ final class Upload implements FileSource {
     @Override
     public Optional<String> folderName() {
         return folderName;
+    }
+
+    @Override
+    public OptionalLong expectedBytes() {
+        return expectedBytes;
     }
 
     @Override

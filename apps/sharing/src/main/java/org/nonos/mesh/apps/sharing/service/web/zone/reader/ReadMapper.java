@@ -32,6 +32,7 @@ final class ReadMapper {
                         .map(it -> it.file().isPresent() ? "file" : "folder")
                         .orElse("labels"))
                 .path(selection.path())
+                .folderName(selection.folderName().isEmpty() ? null : selection.folderName())
                 .zoneId(ZoneCalls.idOf(zone.head().zone().hash()))
                 .version(zone.head().version().toString())
                 .expiresAtMillis(zone.head().expiresAtMillis())
