@@ -30,6 +30,9 @@ export class ApiError extends Error {
 const keyName = () => `key ${location.pathname.replace(/[^/]*$/, '')}`;
 const pageKey = () => localStorage.getItem(keyName()) ?? 'none';
 
+/** @param {string | null} name is null if the whole storage was cleared */
+export const isKeyName = name => name === null || name === keyName();
+
 /** @param {string | null} key is null to forget the key */
 export const storeKey = key => key === null ? localStorage.removeItem(keyName()) : localStorage.setItem(keyName(), key);
 

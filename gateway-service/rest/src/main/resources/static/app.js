@@ -5,7 +5,7 @@ import { nameNodes } from './format.js';
 import { FriendsView } from './friends/friends-view.js';
 import { Health, outageOf, STATUS_TIMEOUT_MILLIS } from './health.js';
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from './libraries.js';
-import { Login, signInFromFragment, signOut, takeKeyFromQuery } from './login.js';
+import { followSignOut, Login, signInFromFragment, signOut, takeKeyFromQuery } from './login.js';
 import { MirrorsView } from './mirrors/mirrors-view.js';
 import { NamesView } from './names/names-view.js';
 import { OperatorView } from './operator/operator-view.js';
@@ -13,6 +13,7 @@ import { usePoll } from './polling.js';
 import { ReleasesView } from './releases/releases-view.js';
 import { ShareView } from './share/share-view.js';
 import { Action } from './ui/action.js';
+import { closeDialog } from './ui/dialog.js';
 
 const VIEWS = [
   { hash: '#share', title: 'Share', View: ShareView, adminOnly: true },
@@ -31,7 +32,11 @@ function useView(status) {
   const first = useRef('');
   if (status) first.current ||= status.processes.length > 1 ? '#operator' : '#share';
   const [hash, setHash] = useState(location.hash);
-  useLayoutEffect(() => addEventListener('hashchange', () => setHash(location.hash)), []);
+  useLayoutEffect(() => addEventListener('hashchange', event => {
+    // The Back button must not change the view behind a form, or discard what the user has typed there.
+    if (document.querySelector('#release-form[open]')) history.pushState(null, '', event.oldURL);
+    setHash(location.hash);
+  }), []);
   const [name, part] = (hash || first.current).split('/');
   const view = VIEWS.find(each => each.hash === name) ?? VIEWS[0];
   useEffect(() => { document.title = `${view.title} · Sovereign Mesh`; }, [view]);
@@ -61,6 +66,9 @@ const ReadOnlyNote = () => html`
 function App() {
   const { status, answeredAtMillis, outage, signedOut } = useConnection() ?? {};
   const { view, part } = useView(status);
+  useLayoutEffect(() => {
+    if (signedOut) ['details', 'question', 'release-form'].forEach(id => closeDialog(id));
+  }, [signedOut]);
   if (signedOut) return html`<${Login} />`;
   const sharing = view.View === ShareView;
   // The first view stays mounted, so that its upload and downloads go on behind the others.
@@ -84,4 +92,5 @@ function App() {
 
 takeKeyFromQuery();
 addEventListener('hashchange', signInFromFragment);
+addEventListener('storage', followSignOut);
 signInFromFragment().then(() => render(html`<${App} />`, /** @type {HTMLElement} */ (document.getElementById('app'))));

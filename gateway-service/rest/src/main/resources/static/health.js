@@ -70,9 +70,10 @@ function summarise(status) {
   const connected = `Connected to ${plural(status.links, 'node')}${status.closed ? ' of a closed mesh' : ''}`;
   const warnings = findings.filter(finding => finding.severity.toLowerCase() === 'warning');
   if (warnings.length === 0) return { level: 'good', sentence: `${connected}, and all is well.` };
+  const faultCount = warnings.filter(needsAttention).length;
   return warnings.every(finding => finding.code === 'ROUTING-REDUCED-ANONYMITY')
     ? { level: 'warn', sentence: `${connected}; sharing works, with reduced anonymity.` }
-    : { level: 'warn', sentence: `${connected}; ${plural(warnings.length, 'thing needs', 'things need')} attention.` };
+    : { level: 'warn', sentence: `${connected}; ${plural(faultCount || warnings.length, 'thing needs', 'things need')} attention.` };
 }
 
 /**

@@ -1,9 +1,10 @@
-import { ApiError, KEY_PARAMETER, PAGE_HEADER, storeKey } from './api.js';
+import { ApiError, isKeyName, KEY_PARAMETER, PAGE_HEADER, storeKey } from './api.js';
 import { html } from './libraries.js';
 import { closeDialog, showDialog } from './ui/dialog.js';
 import { Field } from './ui/field.js';
 import { Form } from './ui/form.js';
 
+const SIGN_OUT_MILLIS = 5000;
 const OUTDATED = 'Its token is outdated or incomplete, or belongs to another node. Run “mesh page” to get a new address.';
 
 /**
@@ -17,11 +18,27 @@ async function signIn({ token }) {
   storeKey(answer.headers.get(PAGE_HEADER));
 }
 
-/** Reloads the page, so that no link stays in its memory. */
+/** A frozen node would never finish the reload, so the page first hides all that it shows. */
+function blank() {
+  const notice = Object.assign(document.createElement('main'), { id: 'signed-out', textContent: 'You are signed out.' });
+  document.body.replaceChildren(notice);
+}
+
+/** The cookie is useless without the key, so this works even if the node does not answer. The reload leaves no link in the page's memory. */
 export async function signOut() {
-  const answer = await fetch('login', { method: 'DELETE' }).catch(() => undefined);
-  if (!answer?.ok) throw new Error('The node does not answer, so you are still signed in. Try again, or delete this site’s cookies.');
   storeKey(null);
+  blank();
+  const answer = await fetch('login', { method: 'DELETE', signal: AbortSignal.timeout(SIGN_OUT_MILLIS) }).catch(() => undefined);
+  if (answer) location.reload();
+}
+
+/**
+ * Follows a sign-out in another tab.
+ * @param {StorageEvent} event
+ */
+export function followSignOut({ key, newValue }) {
+  if (!isKeyName(key) || newValue !== null) return;
+  blank();
   location.reload();
 }
 

@@ -7,7 +7,7 @@ import { tar } from './tar.js';
 /** @import { TreeNode } from './tree.js' */
 /** @typedef {{path: string, file?: File}} Entry a folder's path ends in a slash */
 /** @typedef {{title: string, folderName: string, single: boolean, entries: Entry[], omitted: {path: string, reason: string}[]}} Selection */
-/** @typedef {{includeSecrets: boolean, signal: AbortSignal, onProgress: (entries: number) => void}} Options */
+/** @typedef {{includeSecrets: boolean, release?: boolean, signal: AbortSignal, onProgress: (entries: number) => void}} Options */
 /** @typedef {Options & {selection: Selection, rootName: string}} Walk */
 /** @typedef {Entry & {node: TreeNode, ignoreFiles: Entry[], head?: File}} Candidate with the ignore files that apply, outermost first */
 
@@ -68,10 +68,10 @@ async function candidatesIn(children, prefix, inherited) {
  * @param {Walk} walk
  * @param {Candidate[]} batch
  */
-async function accepted({ selection, includeSecrets, signal, rootName }, batch) {
+async function accepted({ selection, includeSecrets, release, signal, rootName }, batch) {
   const ignoreFiles = new Map(batch.flatMap(each => each.ignoreFiles).map(entry => [entry.path, entry]));
   const others = batch.filter(({ path }) => !ignoreFiles.has(path)).map(({ path, head }) => ({ path, file: head }));
-  const answer = await upload(`selections?includeSecrets=${includeSecrets}`, tar([...ignoreFiles.values(), ...others]), { signal, title: rootName });
+  const answer = await upload(`selections?includeSecrets=${includeSecrets}${release ? '&release=true' : ''}`, tar([...ignoreFiles.values(), ...others]), { signal, title: rootName });
   const leftOut = new Map(Object.entries(answer.leftOut));
   selection.omitted.push(...batch.filter(({ path }) => leftOut.has(path)).map(({ path }) => ({ path, reason: REASONS[leftOut.get(path)] })));
   return batch.filter(({ path }) => !leftOut.has(path));

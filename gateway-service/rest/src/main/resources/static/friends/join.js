@@ -2,6 +2,7 @@ import { get, send } from '../api.js';
 import { brief } from '../format.js';
 import { html, useState } from '../libraries.js';
 import { usePoll } from '../polling.js';
+import { withControls } from '../ui/controls.js';
 import { Form } from '../ui/form.js';
 import { Panel } from '../ui/panel.js';
 import { PasteField } from '../ui/paste-field.js';
@@ -12,7 +13,7 @@ function Outcome({ address }) {
   const link = usePoll(() => get(`peers/${address}/link`), address);
   switch (link?.state) {
     case 'linked': return html`<p role="status" class="state good">Connected to node ${brief(address)}.</p>`;
-    case 'failed': return html`<p role="alert" class="note bad"><strong>${link.sentence}</strong>${link.remedy}</p>`;
+    case 'failed': return html`<p role="alert" class="note bad"><strong>${withControls(link.sentence)}</strong>${withControls(link.remedy)}</p>`;
     default: return html`<p role="status" class="state">Connecting to node ${brief(address)}…</p>`;
   }
 }

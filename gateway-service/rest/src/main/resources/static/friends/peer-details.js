@@ -2,6 +2,8 @@ import { get, send } from '../api.js';
 import { brief, nameOf, size } from '../format.js';
 import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
+import { ConfirmedAction } from '../ui/confirmed-action.js';
+import { withControls } from '../ui/controls.js';
 import { closeDialog, showDialog } from '../ui/dialog.js';
 import { Facts } from '../ui/facts.js';
 import { Field } from '../ui/field.js';
@@ -18,16 +20,17 @@ async function explain({ onionAddress: address, channel, bytesIn, bytesOut }) {
   showDialog(`Node ${brief(address)}`, html`
     <${Facts} of=${{
       address,
-      link: banned ? 'You have banned this node.' : `${link.sentence} ${link.remedy}`,
+      link: banned ? 'You have banned this node.' : withControls(`${link.sentence} ${link.remedy}`),
       'discovered through': channel,
       traffic: `${size(bytesIn ?? 0)} in, ${size(bytesOut ?? 0)} out`,
       trust: `${trust.verdict}, ${trust.score.toFixed(3)}`,
     }} />
-    ${trust.reasons.map(reason => html`<p>${reason}</p>`)}
+    ${trust.reasons.map(reason => html`<p>${withControls(reason)}</p>`)}
     <${Form} id="node-name" label="Save name" work=${rename}>
       <${Field} label="Your name for this node" name="name" maxlength="32" defaultValue=${nameOf(address) ?? ''} />
     <//>
-    <${Action} label=${banned ? 'Unban' : 'Ban'} about=${brief(address)} kind="danger"
+    <${banned ? Action : ConfirmedAction} label=${banned ? 'Unban' : 'Ban'} about=${brief(address)}
+      consequence="Your node closes its connection to that node, and refuses new ones until you press Unban."
       work=${() => send(banned ? 'DELETE' : 'PUT', `bans/${address}`).then(() => closeDialog())} />`);
 }
 

@@ -4,7 +4,7 @@ import { Action } from '../ui/action.js';
 import { showDialog } from '../ui/dialog.js';
 import { Item } from '../ui/item.js';
 import { DownloadProgress } from './download-progress.js';
-import { lookUp } from './lookup.js';
+import { labelled, lookUp } from './lookup.js';
 import { OpenSite } from './open-site.js';
 import { ProvedCapsule } from './proved-capsule.js';
 
@@ -38,6 +38,9 @@ export function FoundFiles({ found }) {
     setState({ shown: next, started: true });
   }
 
+  /** @type {(label: string) => (signal: AbortSignal) => Promise<void>} */
+  const choose = label => async signal => setState({ shown: await lookUp(labelled(label, target), signal) });
+
   const askForName = () => void showDialog('Give this link a name', html`<${NameForm} link=${target} />`);
   return html`
     <div class="stack found">
@@ -49,6 +52,7 @@ export function FoundFiles({ found }) {
       ${proved && html`<${ProvedCapsule} key=${proved.capsuleId} capsule=${proved} isCurrent=${lookUpAgain} />`}
       <div class="buttons">
         ${url && html`<${Action} kind="primary" label=${folder ? 'Download ZIP' : 'Download'} work=${download} />`}
+        ${read?.kind === 'labels' && Object.keys(read.labels).map(label => html`<${Action} key=${label} label=${label} work=${choose(label)} />`)}
         ${read && read.kind !== 'labels' && html`<${OpenSite} target=${target} about=${title} />`}
         ${read?.zoneId && target !== title && html`<${Action} label="Give it a name" work=${askForName} />`}
       </div>

@@ -18,6 +18,13 @@ const CAPSULE_ID = /^["'“<]?([0-9a-f]{64})["'”>]?$/i;
 const NAME = /^[a-z0-9.-]{1,40}$/i;
 
 /**
+ * Returns the name of a label below a link or a name.
+ * @param {string} label
+ * @param {string} target
+ */
+export const labelled = (label, target) => `${label}.${/[a-z2-7]{63}/i.exec(target.replace(/\s/g, ''))?.[0] ?? target}`;
+
+/**
  * With fetch=true the node neither stores nor announces the capsule.
  * @param {string} id
  * @param {AbortSignal} signal
@@ -39,7 +46,7 @@ export async function lookUp(target, signal) {
   if (capsuleId) return { target, ...await lookUpCapsule(capsuleId, signal) };
   /** @type {Api.Read} */
   const read = await send('POST', 'reads', { target }, signal);
-  const title = read.path.split('/').at(-1) || (NAME.test(target) ? target : `mesh-${brief(read.zoneId ?? read.kind)}`);
+  const title = read.path.split('/').at(-1) || (NAME.test(target) ? target : read.folderName || `mesh-${brief(read.zoneId ?? read.kind)}`);
   const found = { target, title, read, contentId: read.contentId };
   switch (read.kind) {
     case 'capsule':
@@ -48,7 +55,7 @@ export async function lookUp(target, signal) {
     case 'folder':
       return { ...found, detail: contentSize(read), url: apiUrl(`reads/${read.readId}/download?name=${encodeURIComponent(title)}`) };
     case 'labels':
-      return { ...found, detail: `This link has no files. Its labels: ${Object.keys(read.labels).join(', ') || 'none'}` };
+      return { ...found, detail: Object.keys(read.labels).length > 0 ? 'This link has labels instead of files. Choose one of them.' : 'This link has neither files nor labels.' };
     default:
       return { ...found, detail: `This is a ${read.kind}, so it has no files to download: ${read.target}` };
   }

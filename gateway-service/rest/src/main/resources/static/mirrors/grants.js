@@ -1,6 +1,7 @@
 import { send } from '../api.js';
 import { brief, plural, size } from '../format.js';
 import { html } from '../libraries.js';
+import { Action } from '../ui/action.js';
 import { ConfirmedAction } from '../ui/confirmed-action.js';
 import { withControls } from '../ui/controls.js';
 import { showDialog } from '../ui/dialog.js';
@@ -31,13 +32,14 @@ async function makeTicket({ note, gigabytes, address, traffic }) {
 
 /** @param {Api.Grant} grant */
 function row(grant) {
-  const { grantId, quotaBytes, usedBytes, zones, webBytes, webSentBytes } = grant;
+  const { grantId, suspended, quotaBytes, usedBytes, zones, webBytes, webSentBytes } = grant;
   const title = grantTitle(grant);
   const revoked = quotaBytes === 0;
   const traffic = webBytes ? `; browsers have downloaded ${size(webSentBytes)} of ${size(webBytes)} this month` : '';
   return html`
     <${Item} key=${grantId} icon="mirror" title=${title} aside=${plural(zones, 'share')}
-      detail=${revoked ? `Revoked; ${size(usedBytes)} still stored` : `${size(usedBytes)} of ${size(quotaBytes)}${traffic}`}>
+      detail=${revoked ? `Revoked; ${size(usedBytes)} still stored` : `${suspended ? 'Suspended after a restore; ' : ''}${size(usedBytes)} of ${size(quotaBytes)}${traffic}`}>
+      ${suspended && html`<${Action} label="Confirm" about="the space for ${title}" work=${() => send('PUT', `mirror/grants/${grantId}?quotaBytes=${quotaBytes}`)} />`}
       <${ConfirmedAction} label=${revoked ? 'Delete' : 'Revoke'} about="the ${revoked ? 'copies' : 'space'} for ${title}"
         work=${() => send('DELETE', `mirror/grants/${grantId}?purge=${revoked}`)}
         consequence=${revoked

@@ -1,4 +1,4 @@
-import { apiUrl, get, list, send } from '../api.js';
+import { apiUrl, get, isAdmin, list, send } from '../api.js';
 import { brief, joined, plural } from '../format.js';
 import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
@@ -35,7 +35,7 @@ export function CapsuleActions({ capsule, self, transfer }) {
   const path = `capsules/${capsuleId}`;
   if (held) {
     return html`
-      <a href=${apiUrl(`${path}/content`)} download=${name}>open</a>
+      ${(isAdmin() || capsule.visibility !== 'private') && html`<a href=${apiUrl(`${path}/content`)} download=${name}>open</a>`}
       ${/\.(wasm|zip)$/.test(name) && html`<${Action} label="Run…" about=${name} work=${() => showRunnable(capsule)} />`}
       <${Action} label=${pinned ? 'Unpin' : 'Pin'} about=${name} work=${() => send(pinned ? 'DELETE' : 'PUT', `${path}/pin`)} />
       <${ConfirmedAction} label="Remove" about=${name} work=${() => send('DELETE', path)}
@@ -44,7 +44,8 @@ export function CapsuleActions({ capsule, self, transfer }) {
   if (transfer?.state === 'running') {
     return html`
       <progress aria-label="Fetching ${name}" max=${Math.max(1, transfer.totalBytes)} value=${transfer.doneBytes} />
-      ${transfer.waitingFor === 'path' ? ` ${transfer.anonymity}` : transfer.waitingFor && WAITING[transfer.waitingFor]}`;
+      ${transfer.waitingFor === 'path' ? ` ${transfer.anonymity}` : transfer.waitingFor && WAITING[transfer.waitingFor]}
+      <${Action} key="cancel" label="Cancel" about="the fetch of ${name}" work=${() => send('DELETE', `${path}/fetch`)} />`;
   }
   return html`
     <${Action} key="fetch" label="Fetch" about=${name} work=${() => send('POST', `${path}/fetch?unlisted=true`)} />

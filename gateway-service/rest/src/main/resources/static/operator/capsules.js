@@ -1,8 +1,8 @@
-import { send } from '../api.js';
+import { list, send } from '../api.js';
 import { uploadUnchanged } from '../files/changes.js';
-import { brief, date, size } from '../format.js';
+import { brief, count, date, size } from '../format.js';
 import { html, useState } from '../libraries.js';
-import { useAnswer, useList } from '../polling.js';
+import { useAnswer, useList, usePoll } from '../polling.js';
 import { capsuleReaders } from '../readers.js';
 import { Action } from '../ui/action.js';
 import { AttachedProof } from '../ui/attached-proof.js';
@@ -14,6 +14,7 @@ import { Table } from '../ui/table.js';
 import { CapsuleActions } from './capsule-actions.js';
 
 const STORAGE_POLL_MILLIS = 5000;
+const SEARCHED_CAPSULES = 2000;
 const NEWEST_FIRST = 'order=newest';
 
 /** @param {{file: File}} fields */
@@ -38,16 +39,31 @@ function proofButton({ name, proof }) {
   return proof && html`<${Action} readOnly label="Proof…" about=${name} work=${show} />`;
 }
 
-/** @param {{self: string, onChange: (filters: string) => void}} props */
+/**
+ * The node finds only whole names, so the page itself searches the newest capsules for a part of a name or an id.
+ * @param {string} text
+ * @param {string} filters
+ */
+async function search(text, filters) {
+  if (!text) return undefined;
+  const [named, newest] = await Promise.all([
+    list('capsules', SEARCHED_CAPSULES, `${filters}&${new URLSearchParams({ name: text })}`).catch(() => ({ items: [] })),
+    list('capsules', SEARCHED_CAPSULES, filters),
+  ]);
+  const part = text.toLowerCase();
+  const similar = newest.items.filter(({ name, capsuleId }) => name !== text && (name.toLowerCase().includes(part) || capsuleId.startsWith(part)));
+  return { items: [...named.items, ...similar], partial: newest.items.length < newest.total };
+}
+
+/** @param {{self: string, onChange: (choice: {filters: string, text: string}) => void}} props */
 function Filters({ self, onChange }) {
   /** @param {Event & {currentTarget: HTMLFormElement}} event */
   function apply(event) {
     event.preventDefault();
     const { name, which } = Object.fromEntries(new FormData(event.currentTarget));
     const filters = new URLSearchParams(String(which));
-    if (String(name).trim()) filters.set('name', String(name).trim());
     filters.set('order', 'newest');
-    onChange(filters.toString());
+    onChange({ filters: filters.toString(), text: String(name).trim() });
   }
   return html`
     <form id="capsule-filters" class="fields" role="search" onInput=${apply} onSubmit=${apply}>
@@ -56,14 +72,16 @@ function Filters({ self, onChange }) {
         <option value="held=true">Held by this node</option>
         <option value=${`publisher=${self}`}>Published by this node</option>
       <//>
-      <${Field} label="With exactly this name" name="name" type="search" />
+      <${Field} label="Name or id" name="name" type="search" />
     </form>`;
 }
 
 /** @param {{status: Api.Status, transfers: Api.Transfer[]}} props the newest transfer comes first */
 export function Capsules({ status, transfers }) {
-  const [filters, setFilters] = useState(NEWEST_FIRST);
-  const capsules = useList('capsules', filters);
+  const [{ filters, text }, setFilters] = useState({ filters: NEWEST_FIRST, text: '' });
+  const all = useList('capsules', filters);
+  const found = usePoll(() => search(text, filters), `${filters} ${text}`, STORAGE_POLL_MILLIS);
+  const capsules = found ? { items: found.items } : all;
   const storage = useAnswer('storage', STORAGE_POLL_MILLIS);
   /** @param {Api.Capsule} capsule */
   const row = capsule => html`
@@ -82,6 +100,7 @@ export function Capsules({ status, transfers }) {
       <${Form} id="publish" label="Publish" work=${publish}><${Field} id="file" label="File to publish without a label" name="file" type="file" required /><//>
       ${storage && usage(storage)}
       <${Filters} self=${status.onionAddress} onChange=${setFilters} />
-      <${Table} id="capsules" label="Capsules" columns=${['Name and version', 'Size', 'Holders', '']} ...${capsules} empty=${filters === NEWEST_FIRST ? undefined : 'No capsule matches these filters.'} row=${row} />
+      <${Table} id="capsules" label="Capsules" columns=${['Name and version', 'Size', 'Holders', '']} ...${capsules} empty=${filters === NEWEST_FIRST && !text ? undefined : 'No capsule matches these filters.'} row=${row} />
+      ${found?.partial && html`<p class="quiet">Beyond the newest ${count(SEARCHED_CAPSULES)} capsules, only the exact name is found.</p>`}
     <//>`;
 }

@@ -29,8 +29,8 @@ const CHANNELS = {
  * @type {Record<string, string>}
  */
 const REASONS = {
-  'peer-closed': 'the peer closed it',
-  'peer-said-goodbye': 'the peer signed off',
+  'peer-closed': 'it was closed without a goodbye, as after a crash',
+  'peer-said-goodbye': 'the peer ended it on purpose',
   'connection-lost': 'the network dropped it',
   'idle-timeout': 'the peer fell silent',
   'slow-peer': 'the peer was too slow',

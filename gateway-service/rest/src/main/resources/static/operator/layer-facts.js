@@ -35,7 +35,7 @@ export const FACTS = {
     remembered: ['Saved for a restart'],
     links: ['Connected'],
     dialling: ['Being dialled'],
-    'beacon interval ms': ['Beacon interval', value => `${count(Number(value) / 1000)} s`],
+    'beacon interval ms': ['Interval if beacons are on', value => `${count(Number(value) / 1000)} s`],
     sequence: ['Record number', String],
   },
   trust: {

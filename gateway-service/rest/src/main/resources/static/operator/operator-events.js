@@ -1,14 +1,29 @@
 import { send } from '../api.js';
 import { date, nameOf } from '../format.js';
-import { html } from '../libraries.js';
+import { html, useLayoutEffect } from '../libraries.js';
 import { useList } from '../polling.js';
 import { Field } from '../ui/field.js';
 import { Form } from '../ui/form.js';
 import { Panel } from '../ui/panel.js';
 import { Table } from '../ui/table.js';
 
+/** The text outlives its tab. */
+let draft = '';
+
+/** @param {{currentTarget: HTMLInputElement}} event */
+const keepDraft = ({ currentTarget }) => { draft = currentTarget.value; };
+
 /** @param {Record<string, string>} fields */
-const sendEvent = ({ text }) => send('POST', 'operator-events', { text }).then(() => 'sent');
+async function sendEvent({ text }) {
+  await send('POST', 'operator-events', { text });
+  if (draft === text) draft = '';
+  return 'sent';
+}
+
+function TextField() {
+  useLayoutEffect(() => { /** @type {HTMLInputElement} */ (document.getElementById('event-text')).value = draft; }, []);
+  return html`<${Field} id="event-text" label="Public notice, signed by this node" name="text" required onInput=${keepDraft} />`;
+}
 
 /** @param {Api.OperatorEvent} event */
 const row = ({ eventId, issuer, own, atMillis, type, text, attributes }) => html`
@@ -21,7 +36,7 @@ const row = ({ eventId, issuer, own, atMillis, type, text, attributes }) => html
 export const OperatorEvents = () => html`
   <${Panel} title="Operator events">
     <${Form} label="Send to all" work=${sendEvent}>
-      <${Field} id="event-text" label="Public notice, signed by this node" name="text" required />
+      <${TextField} />
     <//>
     <${Table} id="operator-events" label="Operator events" ...${useList('operator-events')} first=${5} row=${row} empty="None so far." />
   <//>`;

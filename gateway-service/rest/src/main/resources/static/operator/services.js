@@ -1,5 +1,7 @@
+import { send } from '../api.js';
 import { html } from '../libraries.js';
 import { useAnswer } from '../polling.js';
+import { Action } from '../ui/action.js';
 import { Panel } from '../ui/panel.js';
 import { Table } from '../ui/table.js';
 
@@ -9,7 +11,7 @@ const row = ({ id, address, port, targetHost, targetPort, clients, state }) => h
     <td class="whole">${address}${port === 80 ? '' : `:${port}`}</td>
     <td>${targetHost && `${targetHost}:`}${targetPort}</td>
     <td>${clients.length ? `${clients.length} named` : 'everyone'}</td>
-    <td>${state}</td>
+    <td>${state}${state === 'suspended' && html` <${Action} label="Confirm" about="the service ${id}" work=${() => send('POST', `services/${id}/confirm`)} />`}</td>
   </tr>`;
 
 export function Services() {

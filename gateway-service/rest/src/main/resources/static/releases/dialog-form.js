@@ -38,6 +38,7 @@ function overrideOf(error) {
   if (!(error instanceof ApiError)) return undefined;
   if (error.code === 'release-shrunk') return { name: 'allowShrink', label: 'Release it, although servers will delete the missing files.' };
   if (error.detail.includes('--allow-missing')) return { name: 'allowMissing', label: 'Move the label, although no node is known to offer the release.' };
+  if (error.code === 'rollout-incomplete') return { name: 'now', label: 'Promote it, although not all servers have tried it.' };
   const value = error.code === 'release-failed' && /--retry ([0-9a-f]+)/.exec(error.detail)?.[1];
   return value ? { name: 'retry', value, label: 'Release it, although it has failed or was undone before.' } : undefined;
 }

@@ -1,7 +1,8 @@
-import { send } from '../api.js';
+import { get, send } from '../api.js';
 import { date, joined, sentence } from '../format.js';
 import { OpenSite } from '../get/open-site.js';
 import { html } from '../libraries.js';
+import { usePoll } from '../polling.js';
 import { Action } from '../ui/action.js';
 import { ConfirmedAction } from '../ui/confirmed-action.js';
 import { Facts } from '../ui/facts.js';
@@ -10,6 +11,14 @@ import { expiry } from './approvals.js';
 import { isPublicPort } from './follow-form.js';
 import { zoneOf } from './label-field.js';
 import { versionOf } from './version.js';
+
+const VISIBILITY_POLL_MILLIS = 30_000;
+
+/** @type {Record<string, string>} */
+const VISIBILITIES = {
+  private: 'Private; only holders of the link can read it.',
+  public: 'Public; every node of the mesh can read it.',
+};
 
 /** @type {Record<string, string>} */
 const PURPOSES = {
@@ -49,11 +58,11 @@ export function stopConsequence({ name, action, listen, require, hasLink, option
 }
 
 /**
- * The label of a follow with a link of its own may mean nothing on this node, or another zone. A web program answers only at its address.
+ * A web program answers only at its address.
  * @param {Api.Follow} follow
  */
-const openButton = ({ name, action, running, hasLink, address }) => action === 'start' && running && html`
-  <${OpenSite} target=${hasLink ? running.capsuleId : name} otherwise=${address} about=${name} />`;
+const openButton = ({ name, action, running, address }) => action === 'start' && running && html`
+  <${OpenSite} target="follow:${name}" otherwise=${address} about=${name} />`;
 
 /** @param {{follow: Api.Follow, follows: Api.Follow[], onChange: () => void}} props */
 function actions({ follow, follows, onChange }) {
@@ -88,12 +97,15 @@ const whole = text => text ? html`<code class="whole">${text}</code>` : null;
 export function FollowDetails({ follow, follows, onChange }) {
   const { name, action, declared, wanted, running, previous, listen, options, switchedAtMillis, confirmedAtMillis } = follow;
   const [level, words] = followState(follow);
+  /** @type {Api.Capsule | undefined} */
+  const capsule = usePoll(async () => running && get(`capsules/${running.capsuleId}`), running?.capsuleId, VISIBILITY_POLL_MILLIS);
   return html`
     <${Panel} id="follow" title=${name} actions=${actions({ follow, follows, onChange })} hint="${PURPOSES[action]}${declared ? ' The node’s settings declare this follow.' : ''}">
       ${problems(follow)}
       <${Facts} of=${{
         State: html`<p class="state ${level}">${words}</p>`,
         'In use': running ? html`${versionOf(running)}${switchedAtMillis > 0 && ` since ${date(switchedAtMillis)}`}` : 'No release',
+        Visibility: capsule && capsule.capsuleId === running?.capsuleId ? VISIBILITIES[capsule.visibility] : null,
         Wanted: wanted && wanted.capsuleId !== running?.capsuleId ? versionOf(wanted) : null,
         Previous: previous && versionOf(previous),
         Delay: options && (options.delay?.replace('..', ' to ') ?? 'None'),

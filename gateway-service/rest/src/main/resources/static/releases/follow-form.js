@@ -54,6 +54,9 @@ export function followRequest(values, present) {
   const allow = chosen.filter(each => each.permission).map(each => each.name).join();
   const require = String(values.require).split(/\s+/).filter(Boolean);
   return {
+    // The node keeps these two unless the request gives them.
+    ...present.delay && { delay: '0s' },
+    ...present.probe && site && { probe: '/' },
     ...Object.fromEntries([...names.map(name => [name, String(values[name]).trim()]), ['allow', allow]].filter(([, text]) => text)),
     ...Object.fromEntries(chosen.filter(each => !each.permission).map(each => [each.name, true])),
     require,

@@ -72,7 +72,10 @@ export function UndoForm({ name, revision, revisions, onMoved }) {
     <//>`;
 }
 
-/** @param {Move & {rollouts: Api.Rollout[]}} props */
+/**
+ * The request names the release that the other label had when the form was opened, so it cannot replace a newer one.
+ * @param {Move & {rollouts: Api.Rollout[]}} props
+ */
 export function PromoteForm({ name, revision, rollouts, onMoved }) {
   const others = rollouts.map(each => each.name).filter(other => other !== name);
   const siblings = others.filter(other => zoneOf(other) === zoneOf(name));
@@ -82,7 +85,9 @@ export function PromoteForm({ name, revision, rollouts, onMoved }) {
   /** @type {(fields: FormData, work: Work) => Promise<string>} */
   async function promote(fields, { commit }) {
     const overrides = { allowShrink: fields.has('allowShrink'), allowMissing: fields.has('allowMissing'), retry: textOf(fields, 'retry') || undefined };
-    const body = { from: name, capsuleId: revision.capsuleId, ...overrides, approvals: await readApprovals(fields) };
+    const shown = rollouts.find(each => each.name === labelOf(fields))?.latest;
+    const expected = { capsuleId: revision.capsuleId, ifCurrent: shown?.current ? shown.capsuleId : '', ifComplete: fields.has('now') ? false : undefined };
+    const body = { from: name, ...expected, ...overrides, approvals: await readApprovals(fields) };
     commit('Preparing the update and moving the label…');
     return reportMove(await send('POST', `rollouts/${labelOf(fields)}/promote`, body), onMoved);
   }

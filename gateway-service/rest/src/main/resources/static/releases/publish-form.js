@@ -1,6 +1,7 @@
 import { DropArea } from '../files/drop-area.js';
 import { Omissions } from '../files/omissions.js';
 import { select } from '../files/selection.js';
+import { siteFolderIn } from '../files/wrapped-site.js';
 import { contentSize, plural, sum } from '../format.js';
 import { html, useLayoutEffect, useRef, useState } from '../libraries.js';
 import { releaseReaders } from '../readers.js';
@@ -38,7 +39,7 @@ function Contents({ selection: { single, title, entries, omitted }, onDiscard, o
  * @param {Target & {dropped?: TreeNode[]}} props
  */
 export function PublishForm({ name = '', rollouts, status, dropped, onMoved }) {
-  const [chosen, setChosen] = useState(/** @type {{roots: TreeNode[], selection: Selection} | null} */ (null));
+  const [chosen, setChosen] = useState(/** @type {{roots: TreeNode[], selection: Selection, wrapper?: string} | null} */ (null));
   const [checked, setChecked] = useState(0);
   const choices = useRef(0);
   const { busy, error, run, cancel } = useTask();
@@ -52,7 +53,9 @@ export function PublishForm({ name = '', rollouts, status, dropped, onMoved }) {
     setChecked(0);
     choices.current++;
     if (roots.length === 0) throw new Error('There are no files in that folder. Choose another folder.');
-    setChosen({ roots, selection: await select(roots, { includeSecrets, signal, onProgress: setChecked }) });
+    const selection = await select(roots, { includeSecrets, release: true, signal, onProgress: setChecked });
+    const file = selection.single ? selection.entries[0]?.file : undefined;
+    setChosen({ roots, selection, wrapper: file && await siteFolderIn(file) });
   });
   useLayoutEffect(() => {
     if (dropped) choose(dropped);
@@ -81,6 +84,9 @@ export function PublishForm({ name = '', rollouts, status, dropped, onMoved }) {
   return html`
     <${DialogForm} label="Publish" work=${submit} subject="${choices.current} ${label}" ready=${!!chosen} onInput=${onInput} onDrop=${busy ? undefined : choose}>
       <div class="stack">${files()}<${Failure} error=${error} /></div>
+      ${chosen?.wrapper && html`
+        <p class="note warn">This ZIP file has its site inside the folder <bdi>${chosen.wrapper}</bdi>, so no node can serve it. Choose that folder itself instead.</p>
+        <${Choice} name="wrapped" required label="Publish it anyway; no server runs it as a site." />`}
       <div class="fields">
         <${LabelField} initial=${name} known=${rollouts.map(each => each.name)} />
         <${Field} short label="Version" name="version" required maxlength="64" ...${fixed} />

@@ -68,7 +68,7 @@ const Introduction = () => html`
 /** @param {{status: Api.Status, rollouts?: Api.Rollout[]}} props */
 function Releases({ status, rollouts }) {
   const follows = useAnswer('follows')?.items.toSorted((a, b) => Number(b.state === 'failed') - Number(a.state === 'failed'));
-  const [choice, setChoice] = useState(/** @type {{key?: string, move?: Api.LabelMove}} */ ({}));
+  const [choice, setChoice] = useState(/** @type {{key?: string, move?: Api.LabelMove}} */ ({ key: history.state?.chosen }));
   const details = useRef(/** @type {HTMLElement | null} */ (null));
   const keys = rollouts && follows && [...rollouts.map(each => each.name), ...follows.map(followKey)];
   const chosen = keys?.find(key => key === choice.key) ?? keys?.[0];
@@ -80,6 +80,8 @@ function Releases({ status, rollouts }) {
   /** @type {(key: string, move?: Api.LabelMove) => void} */
   function choose(key, move) {
     setChoice({ key, move });
+    // The browser keeps this state across a reload.
+    history.replaceState({ chosen: key }, '');
     requestAnimationFrame(() => details.current?.firstElementChild?.scrollIntoView({ block: 'nearest' }));
   }
   const onMoved = (/** @type {Api.LabelMove} */ move) => choose(move.name, move);

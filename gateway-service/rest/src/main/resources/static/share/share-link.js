@@ -1,5 +1,4 @@
 import { list, send } from '../api.js';
-import { size } from '../format.js';
 import { html } from '../libraries.js';
 import { useOutcome, usePoll } from '../polling.js';
 import { Action } from '../ui/action.js';
@@ -101,6 +100,4 @@ export const ShareLink = ({ zone, inviting, children }) => html`
       <p><a href="#mirrors" onClick=${() => closeDialog()}>Add a mirror</a> to keep it online while this machine is off.</p>`}
     ${zone.state === 'mirrored' && html`<${SwitchOff} zone=${zone} />`}
     <p>${zone.anonymity}</p>
-    ${zone.retainedBytes > 0 && html`
-      <p>${size(zone.retainedBytes)} of earlier versions of changed files can still be read with the link; <code>mesh share --fresh</code> removes it.</p>`}
   </div>`;

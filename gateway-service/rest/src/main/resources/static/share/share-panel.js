@@ -73,7 +73,7 @@ export function SharePanel({ zones = [] }) {
         ${late && html`
           <p class="note warn" role="alert"><strong>It was too late to cancel</strong>The files are shared. Under My shares, you can withdraw them${zone.name && ' or restore an earlier version'}.</p>`}
         <p role="status">Your link to <bdi class="title">${titleOf(zone)}</bdi></p>
-        ${shared && changesOf(shared)}
+        ${shared?.version === zone.version && changesOf(shared)}
         <${ShareLink} zone=${zone}><button onClick=${restart}>Share more</button><//>`;
     }
     return busy ? html`<${Progress} label="Checking ${plural(checked, 'file')}…" onCancel=${cancel} />` : html`<${DropArea} onChoose=${choose} />`;

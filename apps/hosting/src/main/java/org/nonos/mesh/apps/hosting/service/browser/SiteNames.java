@@ -32,6 +32,7 @@ record SiteNames(ZoneSites zones, FollowedLabels follows) {
 
     private static final Pattern URL =
             Pattern.compile("(?is)(?:https?://)?([a-z0-9.-]{1,600}?)(?:\\.mesh)?\\.?(?::(\\d{1,5}))?(/.*)?");
+    private static final String FOLLOW_PREFIX = "follow:";
     private static final int MAX_PORT = 65_535;
 
     /** @param path as in a URL: empty, or percent-encoded with a slash at its start */
@@ -44,6 +45,12 @@ record SiteNames(ZoneSites zones, FollowedLabels follows) {
     }
 
     Located locate(String typed) {
+        if (typed.startsWith(FOLLOW_PREFIX)) {
+            return locate(follows.secretNameOf(typed.substring(FOLLOW_PREFIX.length()))
+                    .orElseThrow(() -> CallFailure.notFound(
+                            ErrorCodes.NOT_FOUND,
+                            "This node has no follow of that name; mesh capsule ps lists its follows.")));
+        }
         Matcher url = URL.matcher(TypedText.line(typed));
         if (!url.matches()) {
             return resolve(zones.start(typed), SiteTarget.Service.HTTP_PORT, false);

@@ -11,8 +11,9 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "Looks up a link, name, capsule id or service address, and returns the URL at which a browser on"
-                + " the node's machine can open it.")
+        summary =
+                "Looks up a link, name, capsule id or service address, and returns the URL at which a browser on"
+                        + " the node's machine can open it. The target `follow:LABEL.ZONE` opens whichever release that follow runs.")
 record OpenSite(LocalWebServer server) {
 
     @PostMapping("/sites")
