@@ -103,7 +103,7 @@ declare namespace Api {
   interface Gossip { lanes: GossipLane[]; peers: GossipPeer[]; pendingItems: number; queuedReceipts: number; wantedItems: number }
   interface GossipLane { number: number; name: string; kinds: string[]; weight: number; queuedBytes: number; received: number; duplicates: number; refused: number }
   interface GossipPeer { onionAddress: string; tier: number; fastLane: boolean; delayMillis: number; reason: string; eager: boolean; queuedBytes: number; backoffMillis: number }
-  interface Grant { grantId: string; kind: string; note: string; quotaBytes: number; usedBytes: number; zones: number; webBytes: number; webSentBytes: number }
+  interface Grant { grantId: string; kind: string; note: string; quotaBytes: number; usedBytes: number; zones: number; webBytes: number; webSentBytes: number; suspended: boolean }
   interface History { versions: KeptVersion[]; keptDays: number; budgetBytes: number; storedBytes: number }
   interface Invitation { uri?: string | null; warning?: string | null; qrCode?: string | null }
   interface Invited { onionAddress: string; endpoints: string[]; link: string }
@@ -149,14 +149,14 @@ declare namespace Api {
   interface Preparation { stage: string; loadedBytes: number; totalBytes: number }
   interface Price { method: string; currency: string; amount: number }
   interface Process { layers: string[]; cpuPercent: number; memoryBytes: number; memoryLimitBytes: number; heapBytes: number; heapLimitBytes: number }
-  interface Promotion { from?: string | null; retain?: number | null; allowShrink?: boolean | null; allowMissing?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; ifComplete?: boolean | null; capsuleId?: string | null; retry?: string | null }
+  interface Promotion { from?: string | null; retain?: number | null; allowShrink?: boolean | null; allowMissing?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; ifComplete?: boolean | null; capsuleId?: string | null; retry?: string | null; ifCurrent?: string | null }
   interface PublishTicket { ticket: number; capsuleName?: string | null; closed: boolean; needsApprovals: boolean; failedCapsuleId?: string | null; nextCycleInMillis: number }
   interface PublishToken { tokenId: string; scope: string; label: string; description: string; createdAtMillis: number }
   interface Published { capsule: Capsule; receipt: Receipt }
   interface QrCode { qrCode?: string | null }
   interface Radio { ports: RadioPort[]; stations: Station[]; objects: AirObject[]; broadcasts: Broadcast[] }
   interface RadioPort { name: string; address: string; trouble: string; transmits: boolean; framesIn: number; framesOut: number; airtimeUsedMillis: number; airtimeLeftMillis: number }
-  interface Read { readId: string; kind: string; target?: string | null; path: string; zoneId?: string | null; version?: string | null; expiresAtMillis: number; confirmed: boolean; contentId: string; entries: number; bytes: number; fetchedBytes: number; labels: Record<string, string>; failure?: string | null; directMirror?: string | null; confirmedTimeMillis: number }
+  interface Read { readId: string; kind: string; target?: string | null; path: string; zoneId?: string | null; version?: string | null; expiresAtMillis: number; confirmed: boolean; contentId: string; entries: number; bytes: number; fetchedBytes: number; labels: Record<string, string>; failure?: string | null; directMirror?: string | null; confirmedTimeMillis: number; folderName?: string | null }
   interface Realm { closed: boolean; keys: string[]; fileProblem?: string | null; complete: boolean; members: RealmMember[] }
   interface RealmMember { node: string; state: string; keys: string[]; linked: boolean; reportedAtMillis?: number | null }
   interface Receipt { receiptId: string; system: string; capsuleId: string; kind: string; cycle: number; expiresCycle: number; prover: string; slot: string; anchor: string; evidenceId: string; encoded: string; proves: string[]; doesNotProve: string[] }

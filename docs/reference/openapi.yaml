@@ -266,6 +266,7 @@ paths:
       tags:
       - capsule
       summary: Returns the capsule's content, or 409 `capsule-not-held` if chunks are missing.
+      description: The read-only token cannot read a private capsule.
       operationId: readContent
       parameters:
       - name: id
@@ -1264,7 +1265,7 @@ paths:
       tags:
       - follow
       summary: Starts following a label, or replaces the options of the follow, and responds once the label has been read.
-      description: A follow keeps its link unless `link` gives another, and its requirement unless `require` names another or `dropRequire` is true. The status is 409 `conflict` if the settings declare this follow.
+      description: A follow keeps its `link`, `delay`, `probe` and `report` unless the request gives them, and its requirement unless `require` names another or `dropRequire` is true. The status is 409 `conflict` if the settings declare this follow.
       operationId: putFollow
       parameters:
       - name: name
@@ -2313,7 +2314,7 @@ paths:
       tags:
       - token
       summary: Creates a token that can only publish under `label`, which is written `LABEL.ZONE`, undo its own release, and read that label's status.
-      description: With `scope=manager` and no label, it creates [a capsule manager's token](rest.md#authentication). Only this response contains the secret.
+      description: With `scope=download`, the token can only read the follow of that label, and the content of its release. With `scope=manager` and no label, it creates [a capsule manager's token](rest.md#authentication). Only this response contains the secret.
       operationId: createPublishToken
       parameters:
       - name: label
@@ -3282,7 +3283,7 @@ paths:
       tags:
       - follow
       summary: Changes the list of the nodes whose reports count for LABEL.ZONE, and returns it.
-      description: Without a list, every holder of the link counts, but nobody does for a public label in an open mesh.
+      description: Without a list, every holder of the link counts in a closed mesh. In an open mesh, the servers of the first complete rollout count for a private label, and nobody counts for a public one.
       operationId: acceptNodes
       parameters:
       - name: name
@@ -3623,6 +3624,7 @@ paths:
       tags:
       - release
       summary: Points a label at the capsule that the label `from` names, unless that release has failed or was undone.
+      description: The status is 409 `rollout-incomplete` while servers that report on `from` have not tried the release, unless `ifComplete` is false.
       operationId: promoteRelease
       parameters:
       - name: name
@@ -4155,6 +4157,13 @@ paths:
         schema:
           type: boolean
           default: false
+      - name: release
+        in: query
+        description: Whether the files are for a capsule, in which builds that Git ignores are included.
+        required: false
+        schema:
+          type: boolean
+          default: false
       requestBody:
         content:
           application/octet-stream:
@@ -4283,6 +4292,28 @@ paths:
                 $ref: '#/components/schemas/ServiceJson'
         default:
           $ref: '#/components/responses/Problem'
+  /api/v1/services/{id}/confirm:
+    post:
+      tags:
+      - service
+      summary: Serves a service again that was restored from a backup.
+      operationId: confirmService
+      parameters:
+      - name: id
+        in: path
+        description: The service's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceJson'
+        default:
+          $ref: '#/components/responses/Problem'
   /api/v1/services/{id}/overlay:
     put:
       tags:
@@ -4396,6 +4427,7 @@ paths:
       tags:
       - browser
       summary: Looks up a link, name, capsule id or service address, and returns the URL at which a browser on the node's machine can open it.
+      description: The target `follow:LABEL.ZONE` opens whichever release that follow runs.
       operationId: openSite
       parameters:
       - name: stale
@@ -4783,7 +4815,7 @@ paths:
       tags:
       - owner
       summary: Shares a tar archive made by GNU `tar --sort=name`.
-      description: It responds once mirrors have the files. The form-encoded header `Mesh-Title` names the files in this node's list. The form-encoded header `Mesh-Folder-Name` is the folder's name that readers see. An update without it keeps the previous name, unless it is `fresh`.
+      description: It responds once mirrors have the files. The form-encoded header `Mesh-Title` names the files in this node's list. The form-encoded header `Mesh-Folder-Name` is the folder's name that readers see. An update without it keeps the previous name, unless it is `fresh`. Without a `Content-Length`, give the size of the files in the header `Mesh-Size`, so that later edits upload little.
       operationId: shareFiles
       parameters:
       - name: name
@@ -7300,11 +7332,15 @@ components:
           type: integer
           format: int64
           description: How much browsers have downloaded in this month.
+        suspended:
+          type: boolean
+          description: Whether the grant came from a backup, and counts as revoked until its quota is set again.
       required:
       - grantId
       - kind
       - note
       - quotaBytes
+      - suspended
       - usedBytes
       - webBytes
       - webSentBytes
@@ -9321,6 +9357,11 @@ components:
           - string
           - 'null'
           description: The whole or short id of a release that is to be promoted although it has failed or was undone.
+        ifCurrent:
+          type:
+          - string
+          - 'null'
+          description: The whole or short id of the release that the promotion is to replace, or an empty text for a label without one.
       required:
       - from
     ProofFields:
@@ -9584,6 +9625,11 @@ components:
           type: integer
           format: int64
           description: The node's time if its peers agree with it, and otherwise 0.
+        folderName:
+          type:
+          - string
+          - 'null'
+          description: The name that the owner has given to the shared folder, or null.
       required:
       - bytes
       - confirmed

@@ -53,7 +53,7 @@ record AlbumVisitor(Browser phone, PageUser user) {
                 "p29.jpg 800,p30.jpg 800");
         swipeLeft();
         user.sees(".toolbar", "30 of 45");
-        shows("location.hash.includes('/p30.jpg')", "true");
+        shows("location.hash.includes('.jpg')", "false");
         phone.evaluate("history.back()");
         shows("`${document.activeElement.title} ${scrollY}`", "p30.jpg " + position);
 

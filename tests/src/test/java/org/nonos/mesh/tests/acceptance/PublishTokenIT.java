@@ -103,6 +103,59 @@ class PublishTokenIT {
     }
 
     @Test
+    void onlyADownloadTokenOfItsLabelReadsAPrivateRelease() throws IOException {
+        String release = publishAs("stable.depot", "private code");
+        String other = publishAs("beta.depot", "other code");
+        node.mesh("seed", "stable.depot", "--follow").done();
+        String download = "Bearer "
+                + node.mesh("rollout", "token", "create", "stable.depot", "--download")
+                        .done();
+        String readOnly = "Bearer "
+                + Files.readString(node.folder().resolve("gateway/read-token")).strip();
+        String content = "GET /api/v1/capsules/" + release + "/content";
+
+        assertThat(send(content, "", "Authorization", readOnly).statusCode()).isEqualTo(403);
+        assertThat(send(content, "", "Authorization", download).body()).isEqualTo("private code");
+        assertThat(send(content.replace(release, other), "", "Authorization", download)
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(routes("stable.depot")
+                        .filter(it -> send(it, "", "Authorization", download).statusCode() != 403))
+                .containsExactly("GET /api/v1/follows/stable.depot");
+        assertThat(send("GET /api/v1/capsules/" + otherRelease + "/content", "", "Authorization", readOnly)
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void overRestAFollowKeepsItsDelayAndAPromotionReplacesOnlyWhatItNames() throws IOException {
+        String seen = publishAs("stable.kiosk", "one");
+        String admin = "Bearer "
+                + Files.readString(node.folder().resolve("gateway/admin-token")).strip();
+        String follow = "PUT /api/v1/follows/stable.kiosk";
+        send(follow, "{\"action\":\"seed\",\"delay\":\"10m\"}", "Authorization", admin);
+        assertThat(send(follow, "{\"action\":\"seed\",\"live\":true}", "Authorization", admin)
+                        .body())
+                .containsPattern("\"delay\" ?: ?\"10m\"");
+
+        publishAs("canary.kiosk", "two");
+        String newer = publishAs("stable.kiosk", "urgent repair");
+        String promotion = "{\"from\":\"canary.kiosk\",\"ifCurrent\":\"%s\"}";
+        String promote = "POST /api/v1/rollouts/stable.kiosk/promote";
+        assertThat(send(promote, promotion.formatted(seen), "Authorization", admin)
+                        .body())
+                .contains("release-superseded");
+        assertThat(send(promote, promotion.formatted(newer), "Authorization", admin)
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    private String publishAs(String label, String text) throws IOException {
+        return node.mesh("capsule", "publish", Files.writeString(work.resolve("app.txt"), text), "--as", label)
+                .id();
+    }
+
+    @Test
     void everyRouteButThoseOfPublishingIsRefused() {
         assertThat(routes(LABEL)).hasSizeGreaterThan(100);
         assertThat(routes(LABEL).filter(this::isAdmitted))

@@ -10,7 +10,12 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.expose.ExposeApi;
+import org.nonos.mesh.admin.expose.NewServiceJson;
+import org.nonos.mesh.admin.expose.ServiceJson;
 import org.nonos.mesh.admin.follow.FollowApi;
+import org.nonos.mesh.admin.zone.GrantJson;
+import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.protocol.realm.RealmKeys;
 
@@ -56,14 +61,49 @@ class RestoreIT {
         }
     }
 
+    @Test
+    void aRestoredServiceAndTicketWaitForTheOperator() throws IOException {
+        try (TestMesh mesh = TestMesh.of(2).start()) {
+            mesh.awaitLinked();
+            TestNode server = mesh.node(2);
+            server.client().send(ExposeApi.add(new NewServiceJson(9, null, false, null)));
+            String ticket = server.mesh("mirror", "invite", "--quota", "1G").done();
+            server.mesh("backup", work.resolve("node.zip")).done();
+            restore(server);
+            server.start();
+            mesh.awaitLinked();
+
+            ServiceJson service = server.client().send(ExposeApi.list()).items().getFirst();
+            assertThat(service.state()).isEqualTo("suspended");
+            assertThat(server.mesh("status").out()).contains("GATEWAY-SERVICE-SUSPENDED", "GATEWAY-MIRROR-SUSPENDED");
+            assertThat(mesh.node(1).mesh("mirror", "use", ticket).refused()).contains("revoked");
+
+            server.mesh("expose", "--confirm", service.id()).done();
+            GrantJson grant = server.client()
+                    .list(MirrorApi.grants())
+                    .filter(GrantJson::suspended)
+                    .findFirst()
+                    .orElseThrow();
+            server.mesh("mirror", "confirm", grant.grantId()).done();
+            mesh.node(1).mesh("mirror", "use", ticket).done();
+            server.restart();
+            assertThat(server.mesh("status").out()).doesNotContain("SUSPENDED");
+        }
+    }
+
     private void backUpAndRestore(TestNode server) throws IOException {
-        Path backup = work.resolve("node.zip");
+        assertThat(server.mesh("backup", work.resolve("node.zip")).err()).contains("not the node's own: site");
+        assertThat(restore(server)).contains("realm-key.from-backup");
+    }
+
+    private String restore(TestNode server) throws IOException {
         Path restored = server.folder().resolveSibling("restored");
-        assertThat(server.mesh("backup", backup).err()).contains("not the node's own: site");
         server.stop();
-        assertThat(Typed.mesh(restored, "restore", backup).done()).contains("realm-key.from-backup");
+        String printed =
+                Typed.mesh(restored, "restore", work.resolve("node.zip")).done();
         Files.move(server.folder(), server.folder().resolveSibling("broken"));
         Files.move(restored, server.folder());
+        return printed;
     }
 
     private String publish(TestNode publisher, String text) throws IOException {

@@ -27,6 +27,11 @@ public final class ExposeApi {
                 .json(new ClientsJson(new ArrayList<@Nullable String>(clientKeys)));
     }
 
+    /** Serves a service again that was restored from a backup. */
+    public static Call<ServiceJson> confirm(String serviceId) {
+        return Call.post(ServiceJson.class, "services/{id}/confirm", serviceId).repeatable();
+    }
+
     /** Removes a service. */
     public static Call<NoContent> remove(String serviceId) {
         return Call.delete("services/{id}", serviceId);

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A service that this node exposes.
  *
- * @param state public, starting or reachable
+ * @param state public, starting, reachable, or suspended after a restore; a suspended service has no address
  * @param directories nodes that hold its descriptor
  * @param targetHost the container or host on which it listens; empty for the node's own machine
  * @param postQuantumAddress also names the service's post-quantum key; it is empty for a public service

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param allowMissing accepts a capsule that the node does not know, or that nobody offers any more
  * @param noPatches moves the label without making patches
  * @param approvals holds the text of each maintainer's approval
- * @param ifComplete refuses a release whose rollout under the other label has not completed
+ * @param ifComplete refuses a release whose rollout under the other label has not completed; false does not wait for the servers that report there
  * @param capsuleId is the whole or short id of the release to promote; the node refuses if the other label names another one
  * @param retry is the whole or short id of a release that is to be promoted although it has failed or was undone
+ * @param ifCurrent is the whole or short id of the release that the promotion is to replace, or is empty for a label without one
  */
 public record PromotionJson(
         @Nullable String from,
@@ -25,7 +26,8 @@ public record PromotionJson(
         @Nullable List<String> approvals,
         @Nullable Boolean ifComplete,
         @Nullable String capsuleId,
-        @Nullable String retry) {
+        @Nullable String retry,
+        @Nullable String ifCurrent) {
 
     /** Asks for whichever release the other label names now, unless it has failed. */
     public PromotionJson(
@@ -36,10 +38,10 @@ public record PromotionJson(
             @Nullable Boolean noPatches,
             @Nullable List<String> approvals,
             @Nullable Boolean ifComplete) {
-        this(from, retain, allowShrink, allowMissing, noPatches, approvals, ifComplete, null, null);
+        this(from, retain, allowShrink, allowMissing, noPatches, approvals, ifComplete, null, null, null);
     }
 
-    /** Asks for a move even if the other label's rollout has not completed yet. */
+    /** Asks for a move unless servers still have to report on the other label. */
     public PromotionJson(
             @Nullable String from,
             @Nullable Integer retain,

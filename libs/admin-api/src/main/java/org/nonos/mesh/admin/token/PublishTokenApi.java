@@ -16,6 +16,11 @@ public final class PublishTokenApi {
                 .query("description", description, "");
     }
 
+    /** Creates a token that downloads the releases of a label that the node follows. The description may be empty. */
+    public static Call<CreatedTokenJson> createForDownloads(String label, String description) {
+        return create(label, description).query("scope", PublishTokenJson.DOWNLOAD);
+    }
+
     /** Creates a token for a program that runs capsules beside the node. The description may be empty. */
     public static Call<CreatedTokenJson> createForManager(String description) {
         return Call.post(CreatedTokenJson.class, "publish-tokens")

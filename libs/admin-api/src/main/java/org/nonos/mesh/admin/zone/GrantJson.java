@@ -7,6 +7,7 @@ package org.nonos.mesh.admin.zone;
  * @param quotaBytes 0 once it is revoked
  * @param webBytes what browsers may fetch of its zones in a month; 0: nothing
  * @param webSentBytes what they have fetched in this month
+ * @param suspended whether it came from a backup, and counts as revoked until its quota is set again
  */
 public record GrantJson(
         String grantId,
@@ -16,4 +17,5 @@ public record GrantJson(
         long usedBytes,
         int zones,
         long webBytes,
-        long webSentBytes) {}
+        long webSentBytes,
+        boolean suspended) {}

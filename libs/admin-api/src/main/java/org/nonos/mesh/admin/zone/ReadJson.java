@@ -18,6 +18,7 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param failure why the last download broke off
  * @param directMirror the mirror that is read without relays, and so sees this node
  * @param confirmedTimeMillis the node's time of day if its peers agree with it, else 0
+ * @param folderName the name that the owner has given to the whole shared folder, if any
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, publicBuilderConstructors = true, useUnmodifiableCollections = true)
@@ -37,7 +38,8 @@ public record ReadJson(
         Map<String, String> labels,
         @Nullable String failure,
         @Nullable String directMirror,
-        long confirmedTimeMillis) {
+        long confirmedTimeMillis,
+        @Nullable String folderName) {
 
     @Override
     public String toString() {

@@ -19,6 +19,9 @@ public final class ZoneApi {
     /** Gives the shared folder's name, form-encoded. Unlike the title, it is stored in the zone, where readers see it. */
     public static final String FOLDER_NAME_HEADER = "Mesh-Folder-Name";
 
+    /** Gives about how many bytes the sent files have. The node chooses the size of its packs by that, so that a later edit rewrites little. */
+    public static final String SIZE_HEADER = "Mesh-Size";
+
     /** The type of a tar entry that keeps the previous version's entries from its name to its link name, inclusive. */
     public static final byte KEEP_ENTRY = 'R';
 
@@ -64,6 +67,12 @@ public final class ZoneApi {
     /** The zone with a link that leads strangers through the node's peers, or to the node, which it then reveals. */
     public static Call<ZoneJson> invite(String zone) {
         return Call.post(ZoneJson.class, "zones/{zone}/invite", zone).repeatable();
+    }
+
+    /** Says which entries of the archive a release would leave out. Unlike a share, it includes the builds that Git ignores. */
+    public static Call<SelectionJson> selectForRelease(
+            HttpRequest.BodyPublisher tar, String folderName, boolean includeSecrets) {
+        return select(tar, folderName, includeSecrets).query("release", true, false);
     }
 
     /** Which entries of the archive {@code mesh share} would leave out of a folder of this name. Stores nothing. */

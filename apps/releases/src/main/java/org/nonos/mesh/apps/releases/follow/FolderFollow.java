@@ -57,7 +57,7 @@ final class FolderFollow extends LabelFollow {
     private record Fault(Optional<Bytes32> capsule, RolloutFailure failure) {}
 
     private volatile Optional<Fault> unhealthy = Optional.empty();
-    private volatile Optional<String> warning = Optional.empty();
+    private volatile WriterRequest.Warn warning = new WriterRequest.Warn(Optional.empty(), false);
 
     FolderFollow(FollowParts parts, WriterRequest.Attach attach) {
         super(
@@ -91,7 +91,7 @@ final class FolderFollow extends LabelFollow {
                         subject.lasting(),
                         subject.shared(),
                         claim,
-                        warning)),
+                        warning.sentence())),
                 judge.standing(),
                 turn.flatMap(RollingTurn::waitsFor),
                 answered);
@@ -105,9 +105,14 @@ final class FolderFollow extends LabelFollow {
 
     private RolloutStatus rollout() {
         RolloutStatus status = driver.status();
+        WriterRequest.Warn warned = warning;
         return unhealthy
                 .filter(it -> it.capsule().equals(status.state().running().map(Release::capsule)))
-                .map(it -> status.failing(it.failure()))
+                .map(Fault::failure)
+                .or(() -> warned.sentence()
+                        .filter(_ -> warned.failing() && status.phase() == RolloutStatus.Phase.CURRENT)
+                        .map(it -> new RolloutFailure(RolloutFailure.Kind.BLOCKED, ErrorCodes.FOLLOW_BLOCKED, it)))
+                .map(status::failing)
                 .orElse(status);
     }
 
@@ -144,7 +149,7 @@ final class FolderFollow extends LabelFollow {
                             new RolloutFailure(RolloutFailure.Kind.BLOCKED, ErrorCodes.FOLLOW_BLOCKED, it)));
                     requests.answer(asked);
                 }
-                case WriterRequest.Warn(Optional<String> sentence) -> warning = sentence;
+                case WriterRequest.Warn given -> warning = given;
                 case WriterRequest.Attach _,
                         WriterRequest.Await _,
                         WriterRequest.Heartbeat _,

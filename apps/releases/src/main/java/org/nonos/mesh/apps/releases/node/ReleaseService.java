@@ -396,15 +396,29 @@ public final class ReleaseService {
     }
 
     public Moved promote(LabelName from, LabelName to, MoveOptions options) {
-        return promote(from, to, false, options);
+        return promote(from, to, Verdict.OF_REPORTING_SERVERS, Optional.empty(), options);
     }
 
-    /** @param ifComplete refuses a release whose rollout under the first label has not completed */
-    public Moved promote(LabelName from, LabelName to, boolean ifComplete, MoveOptions options) {
+    /** Says which result a release needs under the label from which it is promoted. A failure always stops it. */
+    public enum Verdict {
+        NONE,
+        /** If any servers report on that label, they must have tried the release. */
+        OF_REPORTING_SERVERS,
+        COMPLETE
+    }
+
+    /** @param replaced is the id of the release that the second label must name, or an empty text if it must name none */
+    public Moved promote(LabelName from, LabelName to, Verdict needed, Optional<String> replaced, MoveOptions options) {
         LabelHistory origin = labels.locked(labels.name(from), ReleaseService::requireReleases);
         Revision source = origin.current().orElseThrow(() -> noRelease(from));
         new ReleaseGuards(store, origin, options).requireExpected(to);
-        if (ifComplete && source.outcome() != Revision.Outcome.COMPLETE) {
+        if (needed == Verdict.OF_REPORTING_SERVERS && source.outcome() == Revision.Outcome.PENDING) {
+            throw ZoneFailure.conflict(
+                    ErrorCodes.ROLLOUT_INCOMPLETE,
+                    to.text() + " was not moved, because the servers of " + from.text()
+                            + " have not all tried the release yet. Wait for them; --now (ifComplete=false over REST) promotes it anyway.");
+        }
+        if (needed == Verdict.COMPLETE && source.outcome() != Revision.Outcome.COMPLETE) {
             throw ZoneFailure.conflict(
                     ErrorCodes.ROLLOUT_INCOMPLETE,
                     to.text() + " was not moved, because the rollout of " + from.text()
@@ -414,13 +428,14 @@ public final class ReleaseService {
         Moved moved = move(
                 labels.name(to),
                 options,
-                it -> new Move(
-                        source.capsule(),
-                        Revision.Cause.PROMOTE,
-                        from.text(),
-                        it.ticket(),
-                        history ->
-                                failures.checkPromotion(table.of(origin.name()), history, source.capsule(), options)));
+                it -> new Move(source.capsule(), Revision.Cause.PROMOTE, from.text(), it.ticket(), history -> {
+                    replaced.filter(id -> !history.names(source.capsule())
+                                    && (!id.isEmpty() || history.current().isPresent()))
+                            .ifPresent(id -> new ReleaseGuards(
+                                            store, history, options.expecting(id.isEmpty() ? Bytes32.ZERO.hex() : id))
+                                    .requireExpected(to));
+                    failures.checkPromotion(table.of(origin.name()), history, source.capsule(), options);
+                }));
         return origin.outcomeOf(source.capsule()).hasFailed() ? moved.failed(from) : moved;
     }
 

@@ -135,7 +135,8 @@ public record ReportService(NodeRoles roles, ReportSender sender, ReportReader r
      */
     public List<NodeId> accept(ReportedLabel target, List<String> added, List<String> removed) {
         AcceptedNodes accepted = reader.accepted();
-        List<NodeId> before = accepted.of(target);
+        List<NodeId> before = Stream.concat(accepted.of(target).stream(), accepted.adopted(target).stream())
+                .toList();
         if (added.isEmpty() && removed.isEmpty()) {
             return before;
         }

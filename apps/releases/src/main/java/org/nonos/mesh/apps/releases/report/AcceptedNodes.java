@@ -14,17 +14,19 @@ import org.nonos.mesh.apps.sharing.zone.store.RowTable;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** Stores, for each label, the nodes whose reports count. Without a list, every holder of the link counts, unless the label is public in an
- * open mesh. An empty list stands for the choice that everybody counts even then. */
+/** Stores, for each label, the nodes whose reports count. Without a list, every holder of the link counts in a closed mesh. In an
+ * open one, nobody counts for a public label, and the {@link AdoptedNodes} for a private one. An empty list stands for the choice that everybody counts. */
 public final class AcceptedNodes {
 
-    private static final int MAX_NODES = ReportStore.MAX_PER_TOPIC;
-    private static final int MAX_LABELS = 1_024;
+    static final int MAX_NODES = ReportStore.MAX_PER_TOPIC;
+    static final int MAX_LABELS = 1_024;
 
     private final RowTable<List<NodeId>> rows;
+    private final AdoptedNodes adopted;
     private volatile BooleanSupplier isMeshOpen = () -> false;
 
     AcceptedNodes(RowTable.Source tables) {
+        this.adopted = new AdoptedNodes(tables);
         this.rows = tables.openConcealed(
                 "accepted-nodes",
                 new RowFormat<List<NodeId>>(
@@ -50,13 +52,35 @@ public final class AcceptedNodes {
         return rows.get(target.key().topic().hash()).map(List::isEmpty).orElseGet(() -> !isExposed(isPrivate));
     }
 
-    public Predicate<NodeId> counting(ReportedLabel target, boolean isPrivate) {
-        return countsAnybody(target, isPrivate) ? _ -> true : Set.copyOf(of(target))::contains;
+    /** Returns the nodes that count for a label because they have completed its first rollout. There are none if the label has a list. */
+    public List<NodeId> adopted(ReportedLabel target) {
+        Bytes32 topic = target.key().topic().hash();
+        return rows.keys().contains(topic) || !isMeshOpen.getAsBoolean() ? List.of() : adopted.of(topic);
+    }
+
+    /** Returns which of the servers in a reading of the reports count. */
+    Predicate<RolloutSummary.Server> counting(
+            ReportedLabel target,
+            boolean isPrivate,
+            Bytes32 capsule,
+            List<RolloutSummary.Server> servers,
+            boolean whole) {
+        Bytes32 topic = target.key().topic().hash();
+        if (isPrivate && isMeshOpen.getAsBoolean() && !rows.keys().contains(topic)) {
+            return adopted.counting(topic, capsule, servers, whole);
+        }
+        Set<NodeId> listed = Set.copyOf(of(target));
+        return countsAnybody(target, isPrivate) ? _ -> true : it -> listed.contains(it.node());
     }
 
     /** Changes the list, and returns it. Removing its last node would let every stranger count, so only {@link #clear} ends a list. */
     public synchronized List<NodeId> change(ReportedLabel target, List<NodeId> added, List<NodeId> removed) {
-        List<NodeId> nodes = Stream.concat(of(target).stream(), added.stream())
+        // Whoever names adopted nodes chooses among them, and whoever names only others adds those.
+        List<NodeId> before = rows.keys().contains(target.key().topic().hash())
+                        || added.stream().anyMatch(adopted(target)::contains)
+                ? of(target)
+                : adopted(target);
+        List<NodeId> nodes = Stream.concat(before.stream(), added.stream())
                 .distinct()
                 .filter(it -> !removed.contains(it))
                 .toList();

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.nonos.mesh.apps.sharing.zone.Mailbox;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
@@ -78,11 +77,13 @@ public final class ReportReader {
         KnownReports reports = knownOf(target.key());
         RolloutSummary.Coverage coverage = collect(target, mirrors, reports, isolationOf(target.zone()));
         List<NodeId> nodes = accepted.of(target);
-        Predicate<NodeId> counts = accepted.counting(target, isPrivate);
         long now = context.nowMillis();
-        Map<Boolean, List<RolloutSummary.Server>> servers = listed(target.key().topic(), reports).stream()
+        List<RolloutSummary.Server> all = listed(target.key().topic(), reports).stream()
                 .map(it -> RolloutSummary.Server.of(it, wanted, now))
-                .collect(Collectors.partitioningBy(it -> counts.test(it.node())));
+                .toList();
+        Map<Boolean, List<RolloutSummary.Server>> servers = all.stream()
+                .collect(Collectors.partitioningBy(
+                        accepted.counting(target, isPrivate, wanted.capsule(), all, !coverage.partial())));
         return RolloutSummary.of(
                 wanted.capsule(),
                 servers.getOrDefault(true, List.of()),

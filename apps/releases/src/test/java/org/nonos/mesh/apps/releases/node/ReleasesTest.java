@@ -494,15 +494,43 @@ class ReleasesTest extends WithMesh {
     @Test
     void onlyACompleteReleaseIsPromotedIfThatIsAskedFor() {
         Bytes32 capsule = publishWithOutcome("a", Revision.Outcome.PENDING);
-        assertFails(ZoneFailure.Reason.CONFLICT, () -> releases.promote(STABLE, CANARY, true, USUAL));
+        assertFails(
+                ZoneFailure.Reason.CONFLICT,
+                () -> releases.promote(STABLE, CANARY, ReleaseService.Verdict.COMPLETE, Optional.empty(), USUAL));
 
         releases.record(STABLE, capsule, Revision.Outcome.FAILED);
-        assertFails(ZoneFailure.Reason.CONFLICT, () -> releases.promote(STABLE, CANARY, true, USUAL));
+        assertFails(
+                ZoneFailure.Reason.CONFLICT,
+                () -> releases.promote(STABLE, CANARY, ReleaseService.Verdict.COMPLETE, Optional.empty(), USUAL));
         assertThat(releases.promote(STABLE, CANARY, retry(capsule)).failedUnder())
                 .contains(STABLE);
 
         releases.record(STABLE, capsule, Revision.Outcome.COMPLETE);
-        assertThat(releases.promote(STABLE, CANARY, true, USUAL).failedUnder()).isEmpty();
+        assertThat(releases.promote(STABLE, CANARY, ReleaseService.Verdict.COMPLETE, Optional.empty(), USUAL)
+                        .failedUnder())
+                .isEmpty();
+    }
+
+    @Test
+    void aPromotionWaitsForTheServersThatReportAndReplacesOnlyWhatItExpects() {
+        Bytes32 first = publishWithOutcome("a", Revision.Outcome.PENDING);
+        assertFails(Reason.CONFLICT, () -> releases.promote(STABLE, CANARY, USUAL));
+        releases.promote(STABLE, CANARY, ReleaseService.Verdict.NONE, Optional.of(""), USUAL);
+
+        Bytes32 second = publishWithOutcome("b", Revision.Outcome.COMPLETE);
+        for (String seen : List.of("", second.hex())) {
+            assertFails(
+                    Reason.SUPERSEDED,
+                    () -> releases.promote(STABLE, CANARY, ReleaseService.Verdict.NONE, Optional.of(seen), USUAL));
+        }
+        assertThat(releases.promote(
+                                STABLE,
+                                CANARY,
+                                ReleaseService.Verdict.OF_REPORTING_SERVERS,
+                                Optional.of(first.hex()),
+                                USUAL)
+                        .changed())
+                .isTrue();
     }
 
     @Test

@@ -48,6 +48,7 @@ import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.ZoneAddress;
+import org.nonos.mesh.zone.ZoneHead;
 
 /** The reader follows the owner's label and reports on it. */
 @Tag("slow")
@@ -618,6 +619,33 @@ class ReportsTest extends WithMesh {
                 OptionalLong.empty());
 
         assertThat(status().outcome(1)).isEqualTo(outcome);
+    }
+
+    private RolloutSummary privateStatus(Bytes32 capsule) {
+        ZoneHead head = owner.owned("shop").head();
+        RolloutSummary.Wanted wanted = new RolloutSummary.Wanted(capsule, head.version(), Optional.empty());
+        return reportsOf(owner).reader().read(label, head.mirrors(), wanted, true);
+    }
+
+    @Test
+    void aPrivateLabelInAnOpenMeshCountsOnlyTheNodesOfItsFirstCompleteRollout() {
+        reportsOf(owner).reader().accepted().askWhetherMeshIsOpen(() -> true);
+        current("web");
+        assertThat(privateStatus(GOOD).outcome(1)).isEqualTo(Outcome.COMPLETE);
+
+        reportsOf(mirror)
+                .sender()
+                .submit("laptop", label, Manner.USUAL, report("laptop", State.FAILED, GOOD), OptionalLong.empty());
+        owner.restart();
+        RolloutSummary later = privateStatus(GOOD);
+        assertThat(later.outcome(1)).isEqualTo(Outcome.COMPLETE);
+        assertThat(later.members().ignored())
+                .extracting(it -> it.report().name())
+                .containsExactly("laptop");
+
+        service().accept(label, List.of("laptop"), List.of());
+        assertThat(privateStatus(GOOD).servers()).hasSize(2);
+        assertThat(privateStatus(GOOD).outcome(1)).isEqualTo(Outcome.FAILED);
     }
 
     @Test

@@ -47,7 +47,9 @@ public final class EventBus {
 
     /** Returns the types for which a start is a gap. The state layer keeps its events until they are stored here, and peers keep operator events. */
     static List<String> unseenWhileStopped() {
+        // Hidden activity leaves no trace, so its types are named whether or not there was any.
         return idsOf(type -> type.kept() == EventType.Kept.MEMORY
+                || type.attributes().contains(EventAttribute.HIDDEN)
                 || (type.kept() == EventType.Kept.DISK
                         && type != EventType.OPERATOR_EVENT
                         && !type.layer().equals(Layer.STATE.id())));

@@ -102,7 +102,8 @@ public final class PeerNames {
         }
         SortedMap<NodeId, String> next = new TreeMap<>(names);
         next.remove(node);
-        if (next.values().stream().anyMatch(name.get()::equalsIgnoreCase)) {
+        // The page and the command call the node itself so.
+        if (name.get().equalsIgnoreCase("this node") || next.values().stream().anyMatch(name.get()::equalsIgnoreCase)) {
             return Outcome.TAKEN;
         }
         if (next.size() >= MAX_NAMES) {

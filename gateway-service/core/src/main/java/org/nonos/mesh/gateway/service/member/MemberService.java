@@ -149,7 +149,8 @@ public final class MemberService implements LinkListener, FindingSource, AutoClo
                     link.peer(),
                     link.punched() ? List.of() : MemberEndpoints.of(remote, !link.inbound(), link.endpoints()),
                     links.endpoints(),
-                    now());
+                    // A node can become a member long after its link has begun, as when the operator names it.
+                    new Clocks(link.establishedAtMillis(), now().steadyMicros()));
             parts.abouts().heardOn(link).ifPresent(about -> table.heard(link.peer(), about));
             link.watch();
             tell(link);

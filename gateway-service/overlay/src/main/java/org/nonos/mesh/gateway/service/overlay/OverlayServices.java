@@ -32,6 +32,7 @@ public final class OverlayServices {
     /** The daemon connects to 127.0.0.1 itself, so for a service on another host it would expose the wrong program. */
     private Stream<ExposedService> open() {
         return exposed.all().stream()
+                .filter(view -> !view.suspended())
                 .map(ExposeHandler.View::service)
                 .filter(service ->
                         service.clients().isEmpty() && service.targetHost().isEmpty());

@@ -121,6 +121,16 @@ public final class AdminGuard implements WebFilter, Ordered {
                                 ErrorCodes.MANAGER_ONLY_TOKEN,
                                 "A manager token may not make this call. Use the token in the file admin-token."));
             }
+        } else if (shown.scope().equals(PublishTokenJson.DOWNLOAD)) {
+            if (!DownloadScope.admit(exchange.getRequest(), shown.label())) {
+                return refuse(
+                        exchange,
+                        new CallFailure(
+                                CallFailure.Kind.FORBIDDEN,
+                                ErrorCodes.READ_ONLY_TOKEN,
+                                "This token can only read the follow of " + shown.label()
+                                        + ", and download its release."));
+            }
         } else if (!PublishScope.admit(exchange.getRequest(), shown)) {
             return refuse(
                     exchange,

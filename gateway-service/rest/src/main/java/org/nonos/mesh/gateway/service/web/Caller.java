@@ -26,6 +26,11 @@ public final class Caller {
         return OPERATOR.equals(request.getAttributes().get(ATTRIBUTE));
     }
 
+    /** Returns whether the request has shown the read-only token. */
+    public static boolean isReadOnly(ServerHttpRequest request) {
+        return of(request).isEmpty();
+    }
+
     /** Returns the guard for what this caller publishes. A refusal confirms a guess, so only the operator's bytes are compared with the passphrase. */
     public static SecretGuard guardFor(ServerHttpRequest request, SecretGuard secrets) {
         return isOperator(request) ? secrets : secrets.withoutGuessable();

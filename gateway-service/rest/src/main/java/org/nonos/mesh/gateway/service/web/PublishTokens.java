@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.token.CreatedTokenJson;
 import org.nonos.mesh.admin.token.PublishTokenJson;
@@ -25,7 +26,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Stores the tokens with limited rights: those that publish under one label, and those of capsule managers. A token has 192 random bits, so a fast hash protects it, and comparing hashes
+ * Stores the tokens with limited rights: those that publish or download under one label, and those of capsule managers. A token has 192 random bits, so a fast hash protects it, and comparing hashes
  * reveals nothing about it. A change blocks until it is on the disk.
  */
 public final class PublishTokens {
@@ -37,8 +38,16 @@ public final class PublishTokens {
     private static final int MAX_DESCRIPTION_CHARS = 100;
     private static final int ID_CHARS = 12;
 
-    /** @param label is empty for a manager's token */
-    record Details(String tokenId, String label, String description, long createdAtMillis) {}
+    /**
+     * @param label is empty for a manager's token
+     * @param downloads is true if the token reads the label's releases, and does not publish them
+     */
+    record Details(
+            String tokenId,
+            String label,
+            String description,
+            long createdAtMillis,
+            @Nullable Boolean downloads) {}
 
     record Stored(String hash, Details token) {
         Stored {
@@ -56,7 +65,9 @@ public final class PublishTokens {
 
         PublishTokenJson token() {
             Details it = stored.token();
-            String scope = it.label().isEmpty() ? PublishTokenJson.MANAGER : PublishTokenJson.PUBLISH;
+            String scope = it.label().isEmpty()
+                    ? PublishTokenJson.MANAGER
+                    : Boolean.TRUE.equals(it.downloads()) ? PublishTokenJson.DOWNLOAD : PublishTokenJson.PUBLISH;
             return new PublishTokenJson(it.tokenId(), scope, it.label(), it.description(), it.createdAtMillis());
         }
 
@@ -96,7 +107,15 @@ public final class PublishTokens {
     }
 
     /** @param label must be a valid {@code LABEL.ZONE} in lower case */
-    public synchronized CreatedTokenJson create(String label, String description) {
+    public CreatedTokenJson create(String label, String description) {
+        return create(label, description, false);
+    }
+
+    public CreatedTokenJson createForDownloads(String label, String description) {
+        return create(label, description, true);
+    }
+
+    private synchronized CreatedTokenJson create(String label, String description, boolean downloads) {
         if (description.length() > MAX_DESCRIPTION_CHARS || !TypedText.isPlainLine(description)) {
             throw CallFailure.badRequest(
                     ErrorCodes.BAD_REQUEST,
@@ -111,8 +130,8 @@ public final class PublishTokens {
         }
         String secret = SecretText.generate(random);
         String hash = hash(secret);
-        Valid created = new Valid(
-                new Stored(hash, new Details(hash.substring(0, ID_CHARS), label, description, clock.getAsLong())));
+        Valid created = new Valid(new Stored(
+                hash, new Details(hash.substring(0, ID_CHARS), label, description, clock.getAsLong(), downloads)));
         store(Stream.concat(valid.stream(), Stream.of(created)).toList());
         return new CreatedTokenJson(created.token(), secret);
     }

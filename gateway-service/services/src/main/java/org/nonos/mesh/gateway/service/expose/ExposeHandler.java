@@ -44,13 +44,25 @@ public final class ExposeHandler implements StreamServices {
      * @param postQuantumAddress also names the service's post-quantum key; it is empty for a service at the node's own address
      * @param introductionPoints that stand now; 0 for a service at the node's own address
      * @param directories nodes that keep its descriptor
+     * @param suspended whether it came from a backup, and waits for {@link #confirm}
      */
     public record View(
             ExposedService service,
             String address,
             String postQuantumAddress,
             int introductionPoints,
-            int directories) {}
+            int directories,
+            boolean suspended) {
+
+        View(
+                ExposedService service,
+                String address,
+                String postQuantumAddress,
+                int introductionPoints,
+                int directories) {
+            this(service, address, postQuantumAddress, introductionPoints, directories, false);
+        }
+    }
 
     private ExposeHandler(
             OnionServices hidden, ExposedServiceStore store, ServiceLimits limits, RandomGenerator random) {
@@ -62,15 +74,45 @@ public final class ExposeHandler implements StreamServices {
         this.random = random;
     }
 
-    /** @throws org.nonos.mesh.kit.health.OperatorError when the services kept in the folder cannot be read */
-    public static ExposeHandler open(Path folder, OnionServices hidden, ServiceLimits limits, RandomGenerator random) {
+    /**
+     * @param restored whether the folder comes from a backup, which may have services that were removed since
+     * @throws org.nonos.mesh.kit.health.OperatorError when the services kept in the folder cannot be read
+     */
+    public static ExposeHandler open(
+            Path folder, boolean restored, OnionServices hidden, ServiceLimits limits, RandomGenerator random) {
         ExposedServiceStore store = new ExposedServiceStore(folder);
-        store.all().forEach(hidden::host);
-        return new ExposeHandler(hidden, store, limits, random);
+        if (restored) {
+            store.suspendAll();
+        }
+        ExposeHandler handler = new ExposeHandler(hidden, store, limits, random);
+        handler.stored().forEach(hidden::host);
+        return handler;
     }
 
+    /** Returns the stored services that are not suspended. */
     List<ExposedService> stored() {
-        return store.all();
+        return store.all().stream().filter(it -> !store.isSuspended(it.id())).toList();
+    }
+
+    /** Serves a service that has come from a backup. */
+    public synchronized Decoded<View> confirm(String id) {
+        return find(store.all(), id).then(service -> {
+            if (store.isSuspended(id)) {
+                store.confirm(id);
+                hidden.host(service);
+            }
+            return Decoded.ok(view(service));
+        });
+    }
+
+    private static Decoded<ExposedService> find(List<ExposedService> services, String id) {
+        return services.stream()
+                .filter(service -> service.id().equals(id))
+                .findFirst()
+                .map(Decoded::ok)
+                .orElse(Decoded.refused(
+                        "no-such-service",
+                        "This node exposes no service with that id. Run mesh expose to list the services."));
     }
 
     public List<View> all() {
@@ -79,6 +121,9 @@ public final class ExposeHandler implements StreamServices {
 
     /** How it stands now. */
     public View view(ExposedService service) {
+        if (store.isSuspended(service.id())) {
+            return new View(service, "", "", 0, 0, true);
+        }
         return service.atNode() ? new View(service, self.onionAddress().text(), "", 0, 0) : hidden.view(service);
     }
 
@@ -122,18 +167,15 @@ public final class ExposeHandler implements StreamServices {
 
     /** Names who may know of a service from now on; the address stays. */
     public synchronized Decoded<View> clients(String id, List<Bytes32> clients) {
-        return store.all().stream()
-                .filter(service -> service.id().equals(id))
-                .findFirst()
-                .map(old -> ExposedService.of(id, old.atNode(), old.port(), old.targetPort(), clients)
+        return find(store.all(), id)
+                .then(old -> ExposedService.of(id, old.atNode(), old.port(), old.targetPort(), clients)
                         .then(service -> Decoded.ok(service.onHost(old.targetHost()))))
-                .orElse(Decoded.refused(
-                        "no-such-service",
-                        "This node exposes no service with that id. Run mesh expose to list the services."))
                 .then(service -> {
                     store.add(service);
                     hidden.remove(id);
-                    hidden.host(service);
+                    if (!store.isSuspended(id)) {
+                        hidden.host(service);
+                    }
                     return Decoded.ok(view(service));
                 });
     }
@@ -184,6 +226,9 @@ public final class ExposeHandler implements StreamServices {
 
     Optional<Consumer<ByteStream>> findAtNode(String service) {
         for (ExposedService exposed : served()) {
+            if (store.isSuspended(exposed.id())) {
+                continue;
+            }
             if (exposed.atNode() && service.equals(ServiceGreeting.nodeService(exposed.port()))) {
                 return Optional.of(stream -> targets.open(stream, exposed));
             }

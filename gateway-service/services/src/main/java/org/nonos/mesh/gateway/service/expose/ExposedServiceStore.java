@@ -5,9 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
@@ -30,6 +33,9 @@ final class ExposedServiceStore {
 
     private final Path file;
     private final Map<String, ExposedService> services = new LinkedHashMap<>();
+
+    /** These services came from a backup, and are not served until the operator confirms them. */
+    private Set<String> suspended = new HashSet<>();
 
     /** @throws OperatorError when there is a file that cannot be read */
     ExposedServiceStore(Path folder) {
@@ -67,6 +73,9 @@ final class ExposedServiceStore {
             throw damaged(service.refusalCode());
         }
         services.put(good.id(), good.onHost(host));
+        if (entry.path("suspended").asBoolean(false)) {
+            suspended.add(good.id());
+        }
     }
 
     /** A port of another host has a field of its own, so that it is never taken for a port of this machine. */
@@ -91,8 +100,28 @@ final class ExposedServiceStore {
     synchronized void add(ExposedService service) {
         Map<String, ExposedService> next = new LinkedHashMap<>(services);
         next.put(service.id(), service);
-        write(next.values());
+        write(next.values(), suspended);
         services.put(service.id(), service);
+    }
+
+    synchronized boolean isSuspended(String id) {
+        return suspended.contains(id);
+    }
+
+    /** Suspends all services, and is durable as {@link #add} is. */
+    synchronized void suspendAll() {
+        setSuspended(Set.copyOf(services.keySet()));
+    }
+
+    synchronized void confirm(String id) {
+        setSuspended(suspended.stream().filter(it -> !it.equals(id)).collect(Collectors.toSet()));
+    }
+
+    private void setSuspended(Set<String> next) {
+        if (!next.equals(suspended)) {
+            write(services.values(), next);
+            suspended = next;
+        }
     }
 
     /** As {@link #add}; false when there is no such service. */
@@ -102,12 +131,12 @@ final class ExposedServiceStore {
         }
         Map<String, ExposedService> next = new LinkedHashMap<>(services);
         next.remove(id);
-        write(next.values());
+        write(next.values(), suspended);
         services.remove(id);
         return true;
     }
 
-    private void write(Collection<ExposedService> all) {
+    private void write(Collection<ExposedService> all, Set<String> suspendedIds) {
         List<Map<String, Object>> entries = new ArrayList<>();
         for (ExposedService service : all) {
             Map<String, Object> entry = new LinkedHashMap<>();
@@ -117,6 +146,7 @@ final class ExposedServiceStore {
             entry.put("targetHost", service.targetHost());
             entry.put(portField(service.targetHost()), service.targetPort());
             entry.put("clients", service.clients().stream().map(Bytes32::hex).toList());
+            entry.put("suspended", suspendedIds.contains(service.id()));
             entries.add(entry);
         }
         DataFolder.replacePrivateFile(file, JSON.writeValueAsBytes(entries));

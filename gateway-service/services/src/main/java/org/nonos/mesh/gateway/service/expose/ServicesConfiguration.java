@@ -16,12 +16,14 @@ import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.key.RestoreMark;
 import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.gateway.service.socks.LocalNames;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.gateway.service.socks.StrayRequests;
 import org.nonos.mesh.gateway.service.stream.BondedStreams;
 import org.nonos.mesh.kit.boot.MeshProperties;
+import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
@@ -40,11 +42,16 @@ public class ServicesConfiguration {
     @Bean
     ExposeHandler gatewayExposeHandler(
             IdentityCustody gatewayIdentity,
+            RestoreMark gatewayRestoreMark,
             OnionServices gatewayOnionServices,
             ServicesProperties properties,
             SecureRandom gatewayRandom) {
         return ExposeHandler.open(
-                gatewayIdentity.folder().path(), gatewayOnionServices, properties.serviceLimits(), gatewayRandom);
+                gatewayIdentity.folder().path(),
+                gatewayRestoreMark.isSet(),
+                gatewayOnionServices,
+                properties.serviceLimits(),
+                gatewayRandom);
     }
 
     @Bean
@@ -59,7 +66,15 @@ public class ServicesConfiguration {
 
     @Bean
     FindingSource gatewayTargetFindings(TargetDialer dialer, ExposeHandler exposed) {
-        return findings -> dialer.report(exposed.stored(), findings);
+        return findings -> {
+            dialer.report(exposed.stored(), findings);
+            findings.when(
+                    exposed.all().stream().anyMatch(ExposeHandler.View::suspended),
+                    Finding.warning(
+                            "GATEWAY-SERVICE-SUSPENDED",
+                            "An exposed service has come back with a backup, and is not served until you confirm it.",
+                            "Run mesh expose to list the services. Then run mesh expose --confirm ID or mesh expose --remove ID for each."));
+        };
     }
 
     @Bean(destroyMethod = "dispose")

@@ -57,6 +57,7 @@ public final class NodeRefusal extends CtlFailure {
                     UNKNOWN_PARAMETER,
                     NO_SUCH_READ,
                     STALE_BASE,
+                    ROLLOUT_INCOMPLETE,
                     NAME_TAKEN,
                     LAYER_BUSY,
                     TOO_LONG_FOR_FRAMES,

@@ -22,6 +22,7 @@ public enum RefusalCode {
     PROOF_REQUIRED(ErrorCodes.PROOF_REQUIRED),
     PROOF_UNAVAILABLE(ErrorCodes.PROOF_UNAVAILABLE),
     TOO_LONG_FOR_FRAMES(ErrorCodes.TOO_LONG_FOR_FRAMES),
+    ROLLOUT_INCOMPLETE(ErrorCodes.ROLLOUT_INCOMPLETE),
     OTHER("");
 
     private final String text;

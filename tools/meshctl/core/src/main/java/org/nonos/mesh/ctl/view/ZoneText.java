@@ -110,7 +110,7 @@ public final class ZoneText {
             rows.row("labels last", "until " + time(zone.lastsUntilMillis()) + " without this node");
         }
         rows.row("size", size(zone.entries(), zone.bytes()))
-                .row("retained", Sizes.bytes(zone.retainedBytes()) + " of earlier versions")
+                .row("retained", Sizes.bytes(zone.retainedBytes()) + " of earlier lists of files")
                 .row("copies", zone.mirrors().size() + " of " + zone.wantedCopies() + " at the last check")
                 .row("checked", checked(zone))
                 .row("directories", String.valueOf(zone.directories()))

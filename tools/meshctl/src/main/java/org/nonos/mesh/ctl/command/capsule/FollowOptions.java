@@ -107,7 +107,7 @@ public final class FollowOptions {
 
     public Answer<FollowJson> seed(NodeClient client, String typed, RequireOption required) {
         FollowSpec spec = spec(typed, new FollowSpec.Terms(false, false, true, List.of(), required.names()), "/");
-        return begin(client, spec.name().text(), spec.options(null, drop.isGiven(required)));
+        return begin(client, spec.name().text(), given(spec.options(null, drop.isGiven(required)), null));
     }
 
     Answer<FollowJson> start(
@@ -122,7 +122,27 @@ public final class FollowOptions {
                 capsule.capsule,
                 new FollowSpec.Terms(true, atNode, atNode || listed, allowed, capsule.required.names()),
                 Objects.requireNonNullElse(probe, "/"));
-        return begin(client, spec.name().text(), spec.options(listen, drop.isGiven(capsule.required)));
+        return begin(client, spec.name().text(), given(spec.options(listen, drop.isGiven(capsule.required)), probe));
+    }
+
+    /** Leaves out the safeguards that the user has not typed, so that the node keeps those of an existing follow. */
+    private NewFollowJson given(NewFollowJson all, @Nullable String probe) {
+        return new NewFollowJson(
+                all.action(),
+                all.link(),
+                all.atNode(),
+                all.listed(),
+                all.allow(),
+                all.require(),
+                delay == null ? null : FollowSpec.typed(delay),
+                probe,
+                all.live(),
+                all.dropRequire(),
+                report.isGiven() ? Boolean.TRUE : null,
+                all.reportAs(),
+                all.direct(),
+                all.listen(),
+                all.replica());
     }
 
     private FollowSpec spec(String typed, FollowSpec.Terms terms, String probe) {
@@ -167,6 +187,10 @@ public final class FollowOptions {
                 && !answer.value().require().isEmpty()) {
             System.err.println("note: the follow still requires a proof for "
                     + String.join(" or ", answer.value().require()) + "; --drop-require ends that");
+        }
+        NewFollowJson options = answer.value().options();
+        if (request.delay() == null && options != null && options.delay() != null) {
+            System.err.println("note: the follow keeps its delay of " + options.delay() + "; --delay 0s ends that");
         }
         printPortNotes(before, answer.value(), request);
         String listen = answer.value().listen();

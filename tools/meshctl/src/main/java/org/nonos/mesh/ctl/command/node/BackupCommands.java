@@ -81,7 +81,7 @@ public final class BackupCommands {
             System.out.println(
                     "settings and follows are as they were at the backup, so each follow keeps its version; repeat any later change, such as a new --require, and then run mesh capsule confirm FOLLOW");
             System.out.println(
-                    "the node has new tokens; revoke again any ticket or exposed service that you have ended since the backup");
+                    "the node has new tokens; exposed services and tickets are suspended until you run mesh expose --confirm ID or mesh mirror confirm GRANT");
             System.out.println(
                     "if the node reports to a publisher, she must remove its old entry with mesh rollout forget");
             Optional<PackagedSettings> packaged = PackagedSettings.of(data);

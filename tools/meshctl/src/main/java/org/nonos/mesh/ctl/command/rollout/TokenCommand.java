@@ -43,17 +43,25 @@ public final class TokenCommand {
                                     "Instead of a label: create a token for a program that fetches, runs and attests capsules beside the node.")
                     boolean manager,
             @Option(
+                            names = "--download",
+                            description =
+                                    "Create a token that does not publish, but downloads the releases of a label that this node follows.")
+                    boolean download,
+            @Option(
                             names = "--description",
                             paramLabel = "TEXT",
                             defaultValue = "",
                             description = "Show this note in the list, for example to say who has the token.")
                     String description) {
-        if (manager == (label != null)) {
+        if (manager == (label != null) || (manager && download)) {
             throw new CtlFailure(ExitCode.USAGE, "give either a label, such as stable.shop, or --manager");
         }
         Call<CreatedTokenJson> call = label == null
                 ? PublishTokenApi.createForManager(description)
-                : PublishTokenApi.create(RolloutCommand.name(label).text(), description);
+                : download
+                        ? PublishTokenApi.createForDownloads(
+                                RolloutCommand.name(label).text(), description)
+                        : PublishTokenApi.create(RolloutCommand.name(label).text(), description);
         return node.withClient(client -> node.show(System.out, client.exchange(call), TokenCommand::printCreated));
     }
 
@@ -90,7 +98,8 @@ public final class TokenCommand {
         System.err.println(
                 created.token().label().isEmpty()
                         ? "This token is for a capsule manager, and is shown only once. The manager sends it as its bearer token."
-                        : "This token can publish under " + created.token().label()
+                        : "This token can " + created.token().scope() + " under "
+                                + created.token().label()
                                 + ", and is shown only once. Give it to the job as " + NodeOptions.TOKEN_VARIABLE
                                 + ".");
         System.err.println(
@@ -105,7 +114,9 @@ public final class TokenCommand {
         Table table = new Table("ID", "LABEL", "CREATED", "DESCRIPTION");
         tokens.forEach(it -> table.row(
                 it.tokenId(),
-                it.label().isEmpty() ? "(manager)" : it.label(),
+                it.label().isEmpty()
+                        ? "(manager)"
+                        : it.label() + (it.scope().equals(PublishTokenJson.DOWNLOAD) ? " (download)" : ""),
                 ZoneText.time(it.createdAtMillis()),
                 TypedText.LAYOUT.matcher(it.description()).replaceAll("?")));
         table.print(System.out, "");

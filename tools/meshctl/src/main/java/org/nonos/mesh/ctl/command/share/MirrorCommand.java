@@ -236,6 +236,25 @@ public final class MirrorCommand {
         return node.change("revoked; " + fate(purge), MirrorApi.revoke(grantId(grant), purge));
     }
 
+    @Command(
+            name = "confirm",
+            mixinStandardHelpOptions = true,
+            description = "Lets a ticket work again that was restored from a backup.")
+    int confirm(@Mixin NodeOptions node, @Parameters(paramLabel = "GRANT", description = GRANT) String grant) {
+        return node.withClient(client -> {
+            GrantJson found = client.list(MirrorApi.grants())
+                    .filter(it -> it.grantId().equals(grantId(grant)) && it.quotaBytes() > 0)
+                    .findFirst()
+                    .orElseThrow(() -> new CtlFailure(
+                            ExitCode.NOT_FOUND,
+                            "this node has no such ticket, or it is revoked; mesh mirror list shows the ids"));
+            node.show(
+                    System.out,
+                    client.exchange(MirrorApi.setQuota(found.grantId(), found.quotaBytes())),
+                    _ -> System.out.println("confirmed"));
+        });
+    }
+
     private static String grantId(String typed) {
         return TypedText.word(typed).toLowerCase(Locale.ROOT);
     }
@@ -272,7 +291,7 @@ public final class MirrorCommand {
                     it.grantId(),
                     it.kind(),
                     Sizes.bytes(it.usedBytes()),
-                    quotaText(it.quotaBytes()),
+                    it.suspended() ? "suspended" : quotaText(it.quotaBytes()),
                     String.valueOf(it.zones()),
                     webTraffic(it),
                     PeerText.plain(it.note())));

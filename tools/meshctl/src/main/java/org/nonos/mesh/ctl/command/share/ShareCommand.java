@@ -107,7 +107,10 @@ public final class ShareCommand implements Callable<Integer> {
                     + " earlier versions of changed files cannot be read with the link.")
     boolean fresh;
 
-    @Option(names = "--force", description = "Update the zone even if that removes all or nearly all of its files.")
+    @Option(
+            names = "--force",
+            description =
+                    "Update the zone even if that removes nearly all of its files, replaces them with those of another folder, or adds files after a recovery.")
     boolean force;
 
     @Option(
@@ -381,7 +384,8 @@ public final class ShareCommand implements Callable<Integer> {
     }
 
     private ReadPolicy policy(ShareSource source) {
-        return reading.policy(node.data, name, fresh || dryRun, source);
+        ReadPolicy policy = reading.policy(node.data, name, fresh || dryRun, source);
+        return name == null || fresh ? policy : policy.forUpdate();
     }
 
     private SharedFiles scan(ShareSource source, boolean withSecrets, ReadPolicy policy) {

@@ -113,10 +113,6 @@ final class ShareOutcome {
                         : zone.name() != null ? " under a new link" : "")
                 + "; " + LinkText.readers(zone, RealmText.isClosed(client)) + " can get it until "
                 + ZoneText.time(zone.expiresAtMillis()));
-        if (zone.retainedBytes() > 0) {
-            System.err.println(Sizes.bytes(zone.retainedBytes())
-                    + " of earlier versions of changed files can still be decrypted with the link; --fresh removes it");
-        }
         System.err.println(
                 serves
                         ? "only this machine has the files, and serves them until Ctrl-C"

@@ -120,7 +120,7 @@ final class UpdateOptions {
             names = "--ignore",
             paramLabel = "PATTERN",
             description =
-                    "Declare matching files, such as cache/, not to be data, so that a new release may leave them behind. They may also lie beside a release that needs a proof. Patterns are"
+                    "Do not carry matching files, such as cache/, into the next release. They may also lie beside a release that needs a proof. Patterns are"
                             + " written as in .gitignore. Repeat the option for several.")
     List<String> ignored = new ArrayList<>();
 
@@ -128,7 +128,7 @@ final class UpdateOptions {
             names = "--persist",
             paramLabel = "PATH",
             description =
-                    "With --atomic, keep this file or folder of the application through all releases, such as shop.db or uploads/. It lives in DIR.data, and each release gets a link to it. End a folder with a slash, and repeat the option for several.")
+                    "With --atomic, keep this file or folder of the application, such as shop.db or uploads/, in DIR.data. Each release gets a link to it, even if the release has that path itself. End a folder with a slash, and repeat the option for several.")
     List<String> persisted = new ArrayList<>();
 
     private List<String> persistedPaths() {

@@ -113,6 +113,13 @@ public final class ExposeCommand implements Callable<Integer> {
     String remove;
 
     @Option(
+            names = "--confirm",
+            paramLabel = "ID",
+            description = "Serve a service again that was restored from a backup.")
+    @Nullable
+    String confirm;
+
+    @Option(
             names = "--client-key",
             paramLabel = "ADDRESS",
             description = "Print this node's client key for someone else's service. Give the key to the service's"
@@ -136,6 +143,11 @@ public final class ExposeCommand implements Callable<Integer> {
                 });
             } else if (!removed.isEmpty()) {
                 client.send(ExposeApi.remove(removed));
+            } else if (confirm != null) {
+                node.show(
+                        System.out,
+                        client.exchange(ExposeApi.confirm(serviceId(confirm))),
+                        answer -> System.out.println(audience(answer)));
             } else if (!foreign.isEmpty()) {
                 node.show(
                         System.out,
@@ -150,11 +162,12 @@ public final class ExposeCommand implements Callable<Integer> {
 
     /** An option that has no effect here was meant to have one: left out, --client would open a service to everyone. */
     private void refuseWhatWouldBePassedOver() {
-        long asked = Stream.of(targetPort, allow, remove, keyFor)
+        long asked = Stream.of(targetPort, allow, remove, confirm, keyFor)
                 .filter(Objects::nonNull)
                 .count();
         if (asked > 1) {
-            throw usage("PORT, --allow, --remove and --client-key cannot be combined; give one of them at a time");
+            throw usage(
+                    "PORT, --allow, --remove, --confirm and --client-key cannot be combined; give one of them at a time");
         }
         if (targetPort == null && (port != null || atNode)) {
             throw usage("--as and --public apply only to a new service, as in mesh expose PORT "

@@ -16,6 +16,7 @@ import org.nonos.mesh.apps.releases.follow.FolderTable;
 import org.nonos.mesh.apps.releases.follow.FollowStatus;
 import org.nonos.mesh.apps.releases.follow.FollowTable;
 import org.nonos.mesh.apps.sharing.service.zone.FollowedLabels;
+import org.nonos.mesh.gateway.service.web.DownloadScope;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.rollout.Release;
 import org.nonos.mesh.rollout.RolloutFailure;
@@ -26,7 +27,7 @@ import org.nonos.mesh.rollout.writer.ListenAddress;
 import org.nonos.mesh.zone.Label;
 
 /** The one list of all follows: the node's own sites and seeds, and the folders that commands write. Its calls do not block. */
-public final class FollowList implements FollowedLabels {
+public final class FollowList implements FollowedLabels, DownloadScope.Releases {
     private static final String SEE_JOB = "The folder is not up to date; mesh service jobs says why.";
 
     private final FollowTable table;
@@ -145,6 +146,28 @@ public final class FollowList implements FollowedLabels {
                         it.version().revision(),
                         it.details().approvalExpiresAtMillis()))
                 .orElse(null);
+    }
+
+    @Override
+    public boolean has(String label, String capsuleId) {
+        return statuses()
+                .filter(it -> !it.isShared()
+                        && it.name().equals(label)
+                        && it.rollout().running().isPresent())
+                .flatMap(it -> Stream.concat(it.rollout().running().stream(), it.rollout().state().previous().stream()))
+                .anyMatch(it -> it.capsule().hex().equals(capsuleId));
+    }
+
+    @Override
+    public Optional<String> secretNameOf(String follow) {
+        return table.statuses().stream()
+                .map(FollowStatus::spec)
+                .filter(it -> it.name().text().equals(follow))
+                .findFirst()
+                .map(it -> it.link()
+                        .map(link ->
+                                it.name().label().text() + "." + link.address().secretText())
+                        .orElse(follow));
     }
 
     /** If several follows have the same label, a site or seed decides before a folder. */

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -13,6 +14,8 @@ import org.nonos.mesh.gateway.service.proof.RequirementGuard;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard.Lookup;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.ByteRange;
+import org.nonos.mesh.gateway.service.web.Caller;
+import org.nonos.mesh.gateway.service.web.DownloadScope;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.ContentRequest;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -20,21 +23,27 @@ import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "Returns the capsule's content, or 409 `capsule-not-held` if chunks are missing.")
+@ApiEndpoint(
+        summary =
+                "Returns the capsule's content, or 409 `capsule-not-held` if chunks are missing. The read-only token cannot read a private capsule.")
 final class ReadContent {
 
     private final LayerCalls layers;
     private final RequirementGuard guard;
+    private final Optional<DownloadScope.Releases> followed;
 
-    ReadContent(LayerCalls layers, RequirementGuard guard) {
+    ReadContent(LayerCalls layers, RequirementGuard guard, Optional<DownloadScope.Releases> followed) {
+        this.followed = followed;
         this.guard = guard;
         this.layers = layers;
     }
@@ -47,8 +56,16 @@ final class ReadContent {
             @RequestParam(defaultValue = "false") boolean fetch,
             @RequestParam(required = false) @Nullable List<String> require,
             @RequestHeader(name = HttpHeaders.RANGE, required = false) @Nullable String range,
-            ServerHttpResponse response) {
+            ServerWebExchange exchange) {
+        ServerHttpRequest caller = exchange.getRequest();
+        ServerHttpResponse response = exchange.getResponse();
         ByteString capsuleId = Params.id(id, "capsule");
+        if (DownloadScope.labelOf(caller)
+                .filter(label -> followed.filter(it -> it.has(label, Params.hex(capsuleId)))
+                        .isEmpty())
+                .isPresent()) {
+            throw forbidden("This token can only download the release that the follow of its label runs.");
+        }
         CapsuleRequest about = CapsuleRequest.newBuilder()
                 .setCapsuleId(capsuleId)
                 .setRefuseDenied(true)
@@ -56,6 +73,11 @@ final class ReadContent {
                 .build();
         Mono<Void> allowed = guard.check(id, require, fetch ? Lookup.UNLISTED : Lookup.NONE);
         return allowed.then(ShowCapsule.find(layers, about)).flatMap(capsule -> {
+            if (capsule.getIsPrivate() && Caller.isReadOnly(caller)) {
+                return Mono.error(
+                        forbidden("The read-only token cannot read a private release. For a program that downloads"
+                                + " releases, create a token with mesh rollout token create LABEL.ZONE --download."));
+            }
             long readable = fetch ? capsule.getLength() : capsule.getReadableBytes();
             if (!fetch && !capsule.getHeld() && (!partial || readable == 0)) {
                 return Mono.error(CallFailure.conflict(
@@ -78,6 +100,10 @@ final class ReadContent {
                     CapsuleDownload.content(layers.channel(Layer.STATE), request, response.bufferFactory());
             return response.writeWith(fetch ? bytes.onErrorMap(ReadContent::fetchFailure) : bytes);
         });
+    }
+
+    private static CallFailure forbidden(String sentence) {
+        return new CallFailure(CallFailure.Kind.FORBIDDEN, ErrorCodes.READ_ONLY_TOKEN, sentence);
     }
 
     private static Throwable fetchFailure(Throwable failure) {

@@ -28,6 +28,9 @@ final class ServiceMapper {
     }
 
     private static String state(ExposeHandler.View view) {
+        if (view.suspended()) {
+            return "suspended";
+        }
         if (view.service().atNode()) {
             return "public";
         }

@@ -17,7 +17,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "Changes the list of the nodes whose reports count for LABEL.ZONE, and returns it. Without a list, every holder of the link counts, but nobody does for a public label in an open mesh.")
+                "Changes the list of the nodes whose reports count for LABEL.ZONE, and returns it. Without a list, every holder of the link counts in a closed mesh. In an open mesh, the servers of the first complete rollout count for a private label, and nobody counts for a public one.")
 record AcceptNodes(ReportService reports) {
 
     private static final int MAX_NAMES = 1_024;
@@ -36,7 +36,8 @@ record AcceptNodes(ReportService reports) {
                     "Name up to " + MAX_NAMES + " nodes, or set anybody to true.");
             ReportedLabel label = reports.labelOf(FollowMapper.name(name).text());
             List<NodeId> nodes = anybody ? reports.acceptAnybody(label) : reports.accept(label, added, removed);
-            return new AcceptedNodesJson(ReportMapper.addresses(nodes), reports.countsAnybody(label));
+            return new AcceptedNodesJson(
+                    ReportMapper.addresses(nodes), nodes.isEmpty() && reports.countsAnybody(label));
         });
     }
 }

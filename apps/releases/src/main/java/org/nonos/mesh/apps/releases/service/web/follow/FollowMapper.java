@@ -3,6 +3,7 @@ package org.nonos.mesh.apps.releases.service.web.follow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.follow.FollowJson;
@@ -23,21 +24,36 @@ final class FollowMapper {
         return ZoneFailure.require(LabelName.parse(typed), ZoneFailure.Reason.BAD_LINK);
     }
 
-    /** Each field becomes one word of an entry, so a request is checked exactly as the settings are. */
-    static FollowSpec spec(String name, NewFollowJson asked) {
+    /** Each field becomes one word of an entry, so a request is checked exactly as the settings are. A request that omits a safeguard keeps the earlier one. */
+    static FollowSpec spec(String name, NewFollowJson asked, Optional<FollowSpec> earlier) {
+        Optional<NewFollowJson> kept = earlier.map(FollowSpec::options);
+        boolean serves = "start".equals(asked.action());
+        boolean mayReport = !serves || Boolean.TRUE.equals(asked.listed()) || Boolean.TRUE.equals(asked.atNode());
+        NewFollowJson reporting = kept.filter(_ -> asked.report() == null && asked.reportAs() == null && mayReport)
+                .orElse(asked);
         List<String> words = new ArrayList<>(List.of(String.valueOf(asked.action()), name));
         addValue(words, "link", asked.link());
         addValue(words, "allow", asked.allow());
-        addValue(words, "delay", asked.delay());
-        addValue(words, "probe", asked.probe());
+        addValue(
+                words,
+                "delay",
+                asked.delay() != null
+                        ? asked.delay()
+                        : kept.map(NewFollowJson::delay).orElse(null));
+        addValue(
+                words,
+                "probe",
+                asked.probe() != null || !serves
+                        ? asked.probe()
+                        : kept.map(NewFollowJson::probe).orElse(null));
         addValue(words, "listen", asked.listen());
         addFlag(words, "public", asked.atNode());
         addFlag(words, "listed", asked.listed());
         addFlag(words, "direct", asked.direct());
         addFlag(words, "live", asked.live());
-        addFlag(words, "report", asked.report());
-        addFlag(words, "replica", asked.replica());
-        addValue(words, "report-as", asked.reportAs());
+        addFlag(words, "report", reporting.report());
+        addFlag(words, "replica", reporting.replica());
+        addValue(words, "report-as", reporting.reportAs());
         Objects.requireNonNullElse(asked.require(), List.<String>of()).forEach(it -> words.add("require=" + it));
         try {
             FollowSpec spec = FollowSyntax.entry(words);

@@ -1,5 +1,6 @@
 package org.nonos.mesh.apps.releases.service.web.release;
 
+import java.util.Optional;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.rollout.LabelMoveJson;
 import org.nonos.mesh.admin.rollout.PromotionJson;
@@ -15,7 +16,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "Points a label at the capsule that the label `from` names, unless that release has failed or was undone.")
+                "Points a label at the capsule that the label `from` names, unless that release has failed or was undone. The status is 409 `rollout-incomplete` while servers that report on `from` have not tried the release, unless `ifComplete` is false.")
 record PromoteRelease(ReleaseService releases, RolloutOutcomes outcomes) {
     @PostMapping("/rollouts/{name}/promote")
     Mono<LabelMoveJson> promoteRelease(@PathVariable String name, @RequestBody PromotionJson body) {
@@ -34,7 +35,10 @@ record PromoteRelease(ReleaseService releases, RolloutOutcomes outcomes) {
                     LabelName from = ReleaseMapper.name(body.from());
                     outcomes.refresh(from);
                     outcomes.refreshIfUnsettled(label);
-                    return releases.promote(from, label, Boolean.TRUE.equals(body.ifComplete()), options);
+                    ReleaseService.Verdict needed = Optional.ofNullable(body.ifComplete())
+                            .map(it -> it ? ReleaseService.Verdict.COMPLETE : ReleaseService.Verdict.NONE)
+                            .orElse(ReleaseService.Verdict.OF_REPORTING_SERVERS);
+                    return releases.promote(from, label, needed, Optional.ofNullable(body.ifCurrent()), options);
                 });
     }
 }

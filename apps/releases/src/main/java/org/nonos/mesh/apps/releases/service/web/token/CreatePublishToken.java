@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "Creates a token that can only publish under `label`, which is written `LABEL.ZONE`, undo its own release, and read that label's status. With `scope=manager` and no label, it creates [a capsule manager's token](rest.md#authentication). Only this response contains the secret.")
+                "Creates a token that can only publish under `label`, which is written `LABEL.ZONE`, undo its own release, and read that label's status. With `scope=download`, the token can only read the follow of that label, and the content of its release. With `scope=manager` and no label, it creates [a capsule manager's token](rest.md#authentication). Only this response contains the secret.")
 record CreatePublishToken(PublishTokens tokens) {
 
     @PostMapping("/publish-tokens")
@@ -28,15 +28,18 @@ record CreatePublishToken(PublishTokens tokens) {
         if (scope.equals(PublishTokenJson.MANAGER) && label.isEmpty()) {
             return Blocking.call(() -> tokens.createForManager(description));
         }
-        if (!scope.equals(PublishTokenJson.PUBLISH)) {
+        boolean downloads = scope.equals(PublishTokenJson.DOWNLOAD);
+        if (!scope.equals(PublishTokenJson.PUBLISH) && !downloads) {
             throw CallFailure.badRequest(
                     ErrorCodes.BAD_REQUEST,
-                    "The scope must be publish, which needs a label, or manager, which takes none.");
+                    "The scope must be publish or download, which need a label, or manager, which takes none.");
         }
         LabelName name = LabelName.parse(label)
                 .asOptional()
                 .orElseThrow(() -> CallFailure.badRequest(
                         ErrorCodes.BAD_REQUEST, "Write the label as LABEL.ZONE, as in stable.shop."));
-        return Blocking.call(() -> tokens.create(name.text(), description));
+        return Blocking.call(() -> downloads
+                ? tokens.createForDownloads(name.text(), description)
+                : tokens.create(name.text(), description));
     }
 }
