@@ -39,7 +39,7 @@ test('only a node that may have stopped is to be started', () => {
 
 test('reduced anonymity is named only if it is the one warning', () => {
   assert.match(health(2, ANONYMITY), /sharing works, with reduced anonymity/);
-  assert.match(health(2, ANONYMITY, { severity: 'warning' }), /2 things need attention/);
+  assert.match(health(2, ANONYMITY, { severity: 'warning' }), /1 thing needs attention/);
 });
 
 test('information is no trouble', () => {

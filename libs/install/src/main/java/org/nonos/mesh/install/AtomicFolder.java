@@ -84,11 +84,27 @@ public final class AtomicFolder implements ReleaseFiles {
         if (link.target().isEmpty()) {
             return false;
         }
+        followRedirection();
         linkData(installed());
         boolean whole = verifier.verify(thorough);
         changed = verifier.changed();
         data.look(installed(), changed);
         return whole;
+    }
+
+    /** Brings the application's files into a release at which somebody else has pointed the link. */
+    private void followRedirection() throws IOException {
+        Optional<Path> target = link.target().filter(FileTrees::isRealFolder);
+        Optional<LocalTree> abandoned = link.abandoned().map(old::treeOf);
+        if (target.isPresent() && abandoned.isPresent()) {
+            arrived(abandoned.get(), target.get(), carryAll(abandoned.get(), old.treeOf(target.get())));
+        } else if (target.isPresent()) {
+            link.rememberHolder();
+        }
+    }
+
+    private SortedSet<String> carryAll(LocalTree from, LocalTree to) throws IOException {
+        return handover.carry(from, to, CarryPlan.Occasion.RETURN, _ -> {});
     }
 
     @Override
@@ -326,6 +342,7 @@ public final class AtomicFolder implements ReleaseFiles {
                                         .endsWith(listing.contentId().substring(0, 8))
                                 && old.treeOf(it).listing().contentId().equals(listing.contentId()))
                         .isPresent();
+        followRedirection();
         linkData(installed());
         LocalTree leaving = installed();
         if (link.previous().equals(Optional.of(path))) {
@@ -335,9 +352,13 @@ public final class AtomicFolder implements ReleaseFiles {
         } else {
             terms.persisted().linkIntoNew(new LocalTree(path, staging, listing, new HashMap<>()));
         }
+        LocalTree next = new LocalTree(path, staging, staging.listings.read(link.listingOf(path)), new HashMap<>());
+        for (Path abandoned : link.abandoned().stream().toList()) {
+            data.switched(abandoned, carryAll(old.treeOf(abandoned), next));
+        }
         SortedSet<String> left = handover.carry(
                 leaving,
-                new LocalTree(path, staging, staging.listings.read(link.listingOf(path)), new HashMap<>()),
+                next,
                 urgent ? CarryPlan.Occasion.RETURN : CarryPlan.Occasion.SWITCH,
                 names -> data.refuse(leaving, urgent ? new TreeSet<>() : refusing(leaving, names)));
         link.switchTo(path, folder::beginStep)
@@ -366,6 +387,7 @@ public final class AtomicFolder implements ReleaseFiles {
     private void arrived(LocalTree leaving, Path path, SortedSet<String> left) throws IOException {
         replaced = Optional.of(leaving);
         changed = Set.of();
+        link.rememberHolder();
         handover.arrived(path);
         data.switched(leaving.root(), left);
     }
@@ -419,7 +441,7 @@ public final class AtomicFolder implements ReleaseFiles {
         LocalTree leaving = installed();
         SortedSet<String> left = new TreeSet<>();
         try {
-            left = handover.carry(leaving, old.treeOf(previous.get()), CarryPlan.Occasion.RETURN, _ -> {});
+            left = carryAll(leaving, old.treeOf(previous.get()));
         } catch (IOException e) {
             // The service is down, so a full disk must not prevent the rollback.
             old.mark(leaving.root());

@@ -43,7 +43,9 @@ final class CarriedFiles {
     /** The installed release has handed nothing on, whatever an interrupted switch has recorded. */
     static CarriedFiles of(ReleaseLink link, Path folder) throws IOException {
         Path file = link.carriedOf(folder);
-        boolean installed = link.target().orElse(link.root()).equals(folder);
+        Path live = link.target().orElse(link.root());
+        boolean installed =
+                link.abandoned().orElse(live).equals(folder) || (live.equals(link.root()) && live.equals(folder));
         CarriedFiles carried = new CarriedFiles(
                 folder,
                 file,
@@ -105,6 +107,13 @@ final class CarriedFiles {
                 || UnixInode.of(path)
                         .filter(it -> it.links() > 1 && get(name).startsWith(it.number() + "@"))
                         .isPresent();
+    }
+
+    /** Returns the files that were to stay in this folder, and are gone. */
+    List<String> lost() {
+        return paths.keySet().stream()
+                .filter(it -> get(it).equals(STAYS) && Files.notExists(root.resolve(it), NOFOLLOW_LINKS))
+                .toList();
     }
 
     /** Returns whether later releases may have a link to a file in this folder. */

@@ -12,14 +12,17 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileSync;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.PathExchange;
+import org.nonos.mesh.platform.process.OpenFiles;
 
 /**
  * Takes the steps of a {@link CarryPlan}. A program may still run in the folder that the files leave, so each path keeps working there.
@@ -38,6 +41,7 @@ final class Carrier {
     private final CarryPlan.Side from;
     private final CarryPlan.Side to;
     private final Set<Path> changedFolders = new HashSet<>();
+    private @Nullable Map<Path, OpenFiles.Use> written;
 
     Carrier(ReleaseLink link, OldReleases old, CarryPlan plan) {
         this.link = link;
@@ -118,7 +122,7 @@ final class Carrier {
         } else if (Databases.isManaged(real) && byHand) {
             // The folder that was installed by hand is about to be renamed, and the operator may delete it.
             Databases.move(real, place);
-        } else if (Databases.isManaged(real)) {
+        } else if (Databases.isManaged(real) || (!byHand && mayBecomeDatabase(name, real))) {
             leave(name, real);
         } else {
             try {
@@ -130,6 +134,17 @@ final class Carrier {
                 leave(name, real);
             }
         }
+    }
+
+    /** A new database is empty until its first commit. Unlike a lock file, it is open without a lock. */
+    private boolean mayBecomeDatabase(String name, Path real) throws IOException {
+        if (!Files.isRegularFile(real) || Files.size(real) > 0) {
+            return false;
+        }
+        if (written == null) {
+            written = OpenFiles.writtenBelow(from.tree().root());
+        }
+        return !real.equals(from.resolve(name)) || new OpenFiles.Use(true, false).equals(written.get(real));
     }
 
     private void leave(String name, Path real) throws IOException {
@@ -145,7 +160,7 @@ final class Carrier {
             old.notes()
                     .accept(FileText.plain(name) + " stays in " + from.tree().root()
                             + ", and later releases get a link to it, so do not delete that folder. "
-                            + (Databases.isManaged(real)
+                            + (Databases.isManaged(real) || real.toFile().length() == 0
                                     ? "Moving a database that is open could lose rows"
                                     : "This user may not move it"));
         }

@@ -63,12 +63,29 @@ final class DataWatch {
                 }
             }
             handover.watchOnly(folders);
+            found = found.isPresent() ? found : lostIn(installed.root());
         }
         found = found.or(() -> undoneIn(installed.root())).or(() -> changedIn(changed));
         if (!found.equals(warning)) {
             found.map(ReleaseFiles.Warning::sentence).ifPresent(old.notes());
         }
         warning = found;
+    }
+
+    /** Finds a link to a database whose release somebody has deleted. */
+    private Optional<ReleaseFiles.Warning> lostIn(Path installed) throws IOException {
+        for (Path folder : link.ownFolders()) {
+            for (String name :
+                    Files.notExists(folder) ? CarriedFiles.of(link, folder).lost() : List.<String>of()) {
+                if (link.homeOf(installed, name).equals(Optional.of(folder.resolve(name)))) {
+                    return Optional.of(new ReleaseFiles.Warning(
+                            FileText.plain(name) + " is a link into " + shown(folder)
+                                    + ", which is gone. Restore that folder, or replace the link with a backup of the file",
+                            true));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Records what a switch could not carry. */

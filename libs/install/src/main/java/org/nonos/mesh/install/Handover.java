@@ -110,11 +110,11 @@ final class Handover implements Closeable {
     private void warnOfOpenDatabases(CarryPlan plan) throws IOException {
         Set<Path> carried = plan.steps.stream().map(CarryPlan.Step::real).collect(Collectors.toSet());
         Path root = plan.from.tree().root();
-        OpenFiles.writtenBelow(root).forEach((file, locked) -> {
+        OpenFiles.writtenBelow(root).forEach((file, use) -> {
             String name = SystemPaths.relative(root, file);
             boolean unsafe = Databases.isManaged(file)
                     ? !carried.contains(file) && plan.from.lists(name) && !plan.left.contains(name)
-                    : locked && carried.contains(file) && file.toFile().length() > Databases.SMALLEST_BYTES;
+                    : use.locks() && carried.contains(file) && file.toFile().length() > Databases.SMALLEST_BYTES;
             if (unsafe) {
                 old.notes()
                         .accept("a program has " + FileText.plain(name)

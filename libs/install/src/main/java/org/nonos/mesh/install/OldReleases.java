@@ -39,9 +39,10 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Consumer<String> no
 
     /** Returns the folders that have been replaced, beginning with the newest. */
     private List<Path> others() throws IOException {
-        Optional<Path> live = link.target();
+        List<Path> live =
+                Stream.concat(link.target().stream(), link.abandoned().stream()).toList();
         return link.ownFolders().stream()
-                .filter(it -> !live.equals(Optional.of(it)) && Files.notExists(link.trialMarkOf(it)))
+                .filter(it -> !live.contains(it) && Files.notExists(link.trialMarkOf(it)))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +36,9 @@ record ReleaseLink(Path root, Staging staging) {
     /** This file names what the output path held before the last switch. */
     static final String PREVIOUS = "previous";
 
+    /** This file names the release that has the application's files. It is missing during a switch. */
+    private static final String HOLDER = "holder";
+
     private static final String PENDING_LINK = "link";
     private static final String ASIDE_LISTING = "set-aside.json";
     private static final String RELEASES = ".releases";
@@ -62,6 +66,30 @@ record ReleaseLink(Path root, Staging staging) {
 
     Optional<Path> target() throws IOException {
         return targetOf(root);
+    }
+
+    /** Returns the release that has the application's files, if somebody else has deleted or redirected the link to it. */
+    Optional<Path> abandoned() throws IOException {
+        Optional<Path> live = target();
+        Path file = staging.resolve(HOLDER);
+        return Optional.of(Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "")
+                .filter(RELEASE_NAME.asMatchPredicate())
+                .map(releases()::resolve)
+                .filter(it -> FileTrees.isRealFolder(it) && !live.equals(Optional.of(it)));
+    }
+
+    /** Records that the link's target has the application's files. */
+    void rememberHolder() {
+        try {
+            byte[] name = target().map(ReleaseLink::nameOf).orElse("").getBytes(UTF_8);
+            Path file = staging.resolve(HOLDER);
+            if (Files.notExists(file) || !Arrays.equals(Files.readAllBytes(file), name)) {
+                Files.deleteIfExists(file);
+                Files.write(file, name);
+            }
+        } catch (IOException _) {
+            // The disk is full, and the next verification tries again.
+        }
     }
 
     /** Returns the folder that holds the releases. */
@@ -216,6 +244,7 @@ record ReleaseLink(Path root, Staging staging) {
         beforeStep.run();
         Files.deleteIfExists(staging.resolve(FollowedFolder.ACKNOWLEDGED));
         Files.deleteIfExists(trialMarkOf(folder));
+        Files.deleteIfExists(staging.resolve(HOLDER));
         if (live.isEmpty()) {
             moveListing(FollowedFolder.CURRENT, ASIDE_LISTING);
         }
@@ -253,6 +282,7 @@ record ReleaseLink(Path root, Staging staging) {
 
     /** Puts the previous folder back. This writes no file, so it also works on a full disk. */
     void restore(Path previous) throws IOException {
+        Files.deleteIfExists(staging.resolve(HOLDER));
         if (previous.startsWith(releases())) {
             prepareLink(previous);
             DurableFiles.commit(staging.resolve(PENDING_LINK), root);

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -450,6 +452,78 @@ Object.defineProperty(XMLHttpRequest.prototype, 'onload', { set(handler) { windo
         user.review("accept");
         user.press("#question", "Accept");
         user.sees("#progress", "1 of 1");
+    }
+
+    @Test
+    @Order(15)
+    void aPromotionDoesNotReplaceAReleaseThatItsFormDidNotShow() throws IOException {
+        publishFile("canary.desk", "tried");
+        publishFile("stable.desk", "old");
+        open(owner, "#releases");
+        user.press("#labels", "canary.desk");
+        user.sees("#label", "canary.desk");
+        user.press("#label", "Promote…");
+        user.fill("[name=label]", "stable.desk");
+        user.sees(FORM, "old");
+        publishFile("stable.desk", "urgent");
+        user.press(FORM, "Promote");
+
+        user.sees(FORM + " [role=alert]", "stable.desk");
+        assertThat(latest("stable.desk").version()).isEqualTo("urgent");
+    }
+
+    private void publishFile(String label, String version) throws IOException {
+        Path file = Files.writeString(work.resolve("Desk-Notes.txt"), version);
+        owner.mesh("capsule", "publish", file, "--as", label, "--version-label", version)
+                .done();
+    }
+
+    @Test
+    @Order(16)
+    void aLinkOffersItsLabelsAndAPartOfANameFindsACapsule() {
+        open(server, "#share");
+        user.get(owner.client().send(ZoneApi.find("desk")).link());
+        user.sees("#get-panel", "Choose one of them");
+        user.press("#get-panel", "stable");
+        user.sees("#get-panel", "Desk-Notes.txt");
+
+        open(owner, "#operator");
+        user.press("#parts", "State");
+        user.sees("#capsules", "only.bin");
+        user.fill("[name=name][type=search]", "desk-no");
+        PageIT.shows(browser, PageUser.element("#capsules") + ".innerText.includes('only.bin')", "false");
+        user.sees("#capsules", "Desk-Notes.txt");
+    }
+
+    @Test
+    @Order(17)
+    void aZipFileThatWrapsItsSiteNeedsConsent() throws IOException {
+        Path wrapped = work.resolve("wrapped.zip");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(wrapped))) {
+            zip.putNextEntry(new ZipEntry("site/index.html"));
+        }
+        open(owner, "#releases");
+        user.sees("#labels", LABEL);
+        browser.drop(wrapped);
+
+        user.sees(FORM, "has its site inside the folder site");
+        user.seesValue("[name=wrapped]:invalid", "on");
+    }
+
+    @Test
+    @Order(18)
+    void aSignOutInAnotherTabClosesAnOpenDialog() {
+        open(owner, "#releases");
+        user.press("#labels", LABEL);
+        user.press("#label", "Link");
+        user.sees("#details", "mesh:");
+        browser.evaluate("void (window.other = open(location.href, '', 'popup'))");
+        PageIT.shows(browser, "other.document.querySelector('header')?.innerText.includes('Sign out')", "true");
+        browser.evaluate(
+                "[...other.document.querySelectorAll('header button')].find(it => it.innerText.includes('Sign out')).click()");
+
+        user.sees("#login", "needs the node’s token");
+        assertThat(user.text("body")).doesNotContain("mesh:");
     }
 
     /** The page asks the mirrors only twice a minute, and whenever it becomes visible. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -100,6 +102,58 @@ class ApplicationDataTest extends WithFakeReleases {
         assertThat(out().resolve("shop.db").toRealPath().resolveSibling("shop.db-wal"))
                 .hasContent("more");
         assertThat(lastState()).isEqualTo(FollowerReport.State.CURRENT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deleted", "redirected", "redirected and undone", "replaced by a folder"})
+    void everythingSurvivesAnAccidentWithTheLink(String accident) throws Exception {
+        String first = install("1");
+        Path older = Files.readSymbolicLink(out());
+        install("2");
+        takeOrders(out());
+        Files.delete(out());
+        if (accident.startsWith("redirected")) {
+            Files.createSymbolicLink(out(), older);
+        }
+        if (accident.endsWith("undone")) {
+            point(first);
+        }
+        if (!accident.equals("deleted")) {
+            write(out(), "uploads/later=mine");
+        }
+
+        succeeds(NONE);
+
+        assertHasOrders();
+        assertThat(lastState()).isEqualTo(FollowerReport.State.CURRENT);
+        install("3");
+        assertHasOrders();
+        assertThat(Files.exists(out().resolve("uploads/later"))).isEqualTo(!accident.equals("deleted"));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void anOpenDatabaseThatIsStillEmptyKeepsOneRealPath() throws Exception {
+        install("1");
+        Path database = out().toRealPath().resolve("new.db");
+        try (RandomAccessFile _ = new RandomAccessFile(database.toFile(), "rw");
+                OutputStream _ = Files.newOutputStream(out().resolve("empty.log"))) {
+            install("2");
+            install("3");
+        }
+        assertThat(out().resolve("new.db").toRealPath()).isEqualTo(database);
+        assertThat(Files.isSymbolicLink(out().resolve("empty.log"))).isFalse();
+    }
+
+    @Test
+    void theLossOfADatabasesFolderFailsTheFollow() throws Exception {
+        install("1");
+        Path home = out().toRealPath();
+        write(out(), "own.db=SQLite format 3\0orders");
+        install("2");
+        Files.move(home, work.resolve("elsewhere"));
+
+        assertThat(fails(NONE)).contains("own.db is a link into", "which is gone");
     }
 
     @Test

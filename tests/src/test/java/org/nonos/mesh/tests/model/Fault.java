@@ -20,8 +20,8 @@ record Fault(String effect, Theme theme, String file, String guard, String repla
                 new Fault(
                         "an empty source empties the zone",
                         Theme.MISTAKES,
-                        ZONES + "owner/ZoneOwner",
-                        "version.empties(before)",
+                        ZONES + "owner/UpdateGuards",
+                        "next.empties(before)",
                         "false"),
                 new Fault(
                         "another link replaces a followed folder",
@@ -87,8 +87,8 @@ record Fault(String effect, Theme theme, String file, String guard, String repla
                         "a watch overwrites an upload",
                         Theme.WATCHES,
                         ZONES + "owner/ZoneOwner",
-                        ".withoutPaths()",
-                        ""),
+                        "name()).withoutPaths()",
+                        "name())"),
                 new Fault(
                         "a full ticket moves its zone to the strangers' quota",
                         Theme.MIRRORS,

@@ -112,7 +112,7 @@ class SafePublishingTest extends WithFakeNode {
 
         assertThat(publish(folder, "--exclude", "link", "--exclude", "late.*").status())
                 .isZero();
-        assertThat(publishedFiles()).containsExactly(".meshignore", "keep.log", "sub/b.log", "sub/build", "sub/top");
+        assertThat(publishedFiles()).containsExactly("keep.log", "sub/b.log", "sub/build", "sub/top");
     }
 
     @Test

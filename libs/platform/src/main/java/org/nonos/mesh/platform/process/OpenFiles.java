@@ -78,22 +78,27 @@ public final class OpenFiles {
         }
     }
 
-    /** Returns the files below a folder that a process is seen to have open for writing, each with whether that process has locked it. */
-    public static Map<Path, Boolean> writtenBelow(Path folder) throws IOException {
+    /** Says how a file is open for writing. A log is only written, whereas a database is also read. */
+    public record Use(boolean reads, boolean locks) {}
+
+    /** Returns the files below a folder that a process is seen to have open for writing. */
+    public static Map<Path, Use> writtenBelow(Path folder) throws IOException {
         String prefix = folder.toRealPath() + "/";
-        Map<Path, Boolean> files = new TreeMap<>();
+        Map<Path, Use> files = new TreeMap<>();
         for (Path process : children(PROCESSES, "[0-9]*")) {
             for (Path descriptor : children(process.resolve("fd"), "*")) {
                 String target = targetOf(descriptor);
                 // The mode of a descriptor's link says how the file was opened.
-                if (target.startsWith(prefix)
-                        && UnixInode.of(descriptor)
-                                .filter(it -> (it.mode() & 0200) != 0)
-                                .isPresent()) {
+                int mode = target.startsWith(prefix)
+                        ? UnixInode.of(descriptor).map(UnixInode::mode).orElse(0)
+                        : 0;
+                if ((mode & 0200) != 0) {
                     files.merge(
                             folder.resolve(target.substring(prefix.length())),
-                            holdsLock(process.resolve("fdinfo").resolve(descriptor.getFileName())),
-                            Boolean::logicalOr);
+                            new Use(
+                                    (mode & 0400) != 0,
+                                    holdsLock(process.resolve("fdinfo").resolve(descriptor.getFileName()))),
+                            (one, other) -> new Use(one.reads() || other.reads(), one.locks() || other.locks()));
                 }
             }
         }

@@ -637,6 +637,7 @@ class ReportsTest extends WithMesh {
                 .sender()
                 .submit("laptop", label, Manner.USUAL, report("laptop", State.FAILED, GOOD), OptionalLong.empty());
         owner.restart();
+        reportsOf(owner).reader().accepted().askWhetherMeshIsOpen(() -> true);
         RolloutSummary later = privateStatus(GOOD);
         assertThat(later.outcome(1)).isEqualTo(Outcome.COMPLETE);
         assertThat(later.members().ignored())

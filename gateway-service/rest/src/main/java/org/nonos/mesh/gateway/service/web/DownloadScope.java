@@ -10,13 +10,6 @@ public final class DownloadScope {
     private static final String ATTRIBUTE = "mesh.download-label";
     private static final Pattern CONTENT = Pattern.compile(ApiEndpoint.ROOT + "/capsules/[0-9a-fA-F]{64}/content");
 
-    /** Knows the node's follows. */
-    @FunctionalInterface
-    public interface Releases {
-        /** Returns whether the follow of this label runs the capsule, or has run it last. This call does not block. */
-        boolean has(String label, String capsuleId);
-    }
-
     private DownloadScope() {}
 
     /** Returns the label of the request's download token, if it has such a token. */

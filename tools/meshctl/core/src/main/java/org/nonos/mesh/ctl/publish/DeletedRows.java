@@ -10,10 +10,17 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.nonos.mesh.ctl.file.SqliteDriver;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteException;
 
 /**
  * Finds and blanks the unused parts of an SQLite database, in which deleted rows stay readable. {@code VACUUM} would drop them too, but it
@@ -28,6 +35,9 @@ final class DeletedRows {
 
     /** SQLite's extension for checksums reserves this many bytes of each page. */
     private static final int CHECKSUM_BYTES = 8;
+
+    private static final Pattern FULL_TEXT_INDEX =
+            Pattern.compile("(?is)CREATE\\s+VIRTUAL\\s.*?\\bUSING\\s+\\W?fts([345])\\b");
 
     private final FileChannel file;
     private final boolean blanks;
@@ -45,25 +55,71 @@ final class DeletedRows {
         this.usableBytes = page.capacity() - Byte.toUnsignedInt(header.get(RESERVED_BYTES_AT));
     }
 
-    /** Returns whether any unused part is not blank. The database must have no journal, and is not changed. */
+    /** Returns whether any unused part is not blank, or an index may name deleted rows. The database must have no journal, and is not changed. */
     static boolean existIn(Path database) throws IOException, SQLException {
         try (FileChannel file = FileChannel.open(database)) {
-            return new DeletedRows(file, false).search(database);
+            return !purgesFor(database).isEmpty() || new DeletedRows(file, false).search(database);
         }
     }
 
     /** Blanks the unused parts of a copy that no program has open. */
     static void blankIn(Path copy) throws IOException, SQLException {
+        for (String purge : purgesFor(copy)) {
+            try (Connection connection = new SQLiteConfig().createConnection("jdbc:sqlite:" + copy.toUri());
+                    Statement statement = connection.createStatement()) {
+                statement.executeUpdate(purge);
+            } catch (SQLiteException e) {
+                throw new SQLException("its full-text index cannot be merged: " + e.getMessage(), e);
+            }
+        }
         try (FileChannel file = FileChannel.open(copy, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             new DeletedRows(file, true).search(copy);
         }
     }
 
-    private boolean search(Path database) throws IOException, SQLException {
+    private static Connection open(Path database) throws SQLException {
         SqliteDriver.load();
         SQLiteConfig config = new SQLiteConfig();
         config.setReadOnly(true);
-        try (Connection connection = config.createConnection("jdbc:sqlite:" + database.toUri() + "?immutable=1");
+        return config.createConnection("jdbc:sqlite:" + database.toUri() + "?immutable=1");
+    }
+
+    /** A full-text index keeps the words of deleted rows until its segments are merged, and the samples of {@code ANALYZE} keep their keys. */
+    private static List<String> purgesFor(Path database) throws SQLException {
+        List<String> purges = new ArrayList<>();
+        try (Connection connection = open(database);
+                Statement statement = connection.createStatement()) {
+            Map<String, String> checks = new LinkedHashMap<>();
+            try (ResultSet tables =
+                    statement.executeQuery("SELECT name, sql FROM sqlite_schema WHERE type = 'table'")) {
+                while (tables.next()) {
+                    String name = tables.getString(1).replace("\"", "\"\"");
+                    Matcher index = FULL_TEXT_INDEX.matcher(String.valueOf(tables.getString(2)));
+                    if (index.lookingAt()) {
+                        checks.put(
+                                "INSERT INTO \"%1$s\" (\"%1$s\") VALUES ('optimize')".formatted(name),
+                                (index.group(1).equals("5")
+                                                ? "SELECT count(DISTINCT segid) > 1 FROM \"%s_idx\""
+                                                : "SELECT count(*) > 1 FROM \"%s_segdir\"")
+                                        .formatted(name));
+                    } else if (name.equals("sqlite_stat4")) {
+                        checks.put("DELETE FROM sqlite_stat4", "SELECT count(*) > 0 FROM sqlite_stat4");
+                    }
+                }
+            }
+            for (Map.Entry<String, String> check : checks.entrySet()) {
+                try (ResultSet needed = statement.executeQuery(check.getValue())) {
+                    if (needed.getBoolean(1)) {
+                        purges.add(check.getKey());
+                    }
+                }
+            }
+        }
+        return purges;
+    }
+
+    private boolean search(Path database) throws IOException, SQLException {
+        try (Connection connection = open(database);
                 Statement statement = connection.createStatement();
                 ResultSet pages = statement.executeQuery("SELECT pageno, pagetype, unused FROM dbstat")) {
             while ((blanks || !found) && pages.next()) {

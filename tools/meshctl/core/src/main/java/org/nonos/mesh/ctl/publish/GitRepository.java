@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.platform.process.Processes;
 import org.nonos.mesh.zone.selection.GitIgnores;
 
 /** Asks Git itself what it ignores in one work tree. One {@code git check-ignore} runs until this object is closed, and one thread uses it. */
@@ -134,6 +135,6 @@ final class GitRepository implements GitIgnores.Repository, AutoCloseable {
 
     @Override
     public void close() {
-        checker.destroy();
+        Processes.terminate(checker);
     }
 }

@@ -40,6 +40,31 @@ class DeletedRowsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"fts5, DELETE", "fts5, WAL", "fts4, DELETE"})
+    void aFullTextIndexKeepsNoWordOfADeletedRow(String module, String journal) throws Exception {
+        SqliteDriver.load();
+        Path database = folder.resolve("notes.db");
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + database);
+                Statement statement = connection.createStatement()) {
+            statement.executeUpdate("""
+                    PRAGMA journal_mode=%s; CREATE VIRTUAL TABLE "my notes" USING %s(text);
+                    INSERT INTO "my notes" VALUES ('hello'), ('password xylophone'); CREATE TABLE keys (word PRIMARY KEY);
+                    INSERT INTO keys VALUES ('xylophone'), ('zither'); ANALYZE; DELETE FROM keys;
+                    DELETE FROM "my notes" WHERE text LIKE 'pass%%'""".formatted(journal, module));
+        }
+
+        byte[] sent = published(database);
+
+        assertThat(new String(sent, StandardCharsets.ISO_8859_1).contains("xylophone"))
+                .isFalse();
+        assertThat(published(database)).isEqualTo(sent);
+        Path copy = Files.write(folder.resolve("copy.db"), sent);
+        assertThat(published(copy)).isEqualTo(sent);
+        assertThat(query(copy, "SELECT text FROM \"my notes\" WHERE text MATCH 'hello'"))
+                .isEqualTo("hello");
+    }
+
+    @ParameterizedTest
     @CsvSource({"512, NONE, DELETE", "4096, NONE, WAL", "4096, INCREMENTAL, DELETE", "65536, FULL, WAL"})
     void aPublishedDatabaseHasItsRowsAndNoDeletedOne(int pageBytes, String vacuum, String journal) throws Exception {
         SqliteDriver.load();

@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.command.rollout;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.follow.FollowApi;
 import org.nonos.mesh.admin.token.CreatedTokenJson;
 import org.nonos.mesh.admin.token.PublishTokenApi;
 import org.nonos.mesh.admin.token.PublishTokenJson;
@@ -62,7 +63,15 @@ public final class TokenCommand {
                         ? PublishTokenApi.createForDownloads(
                                 RolloutCommand.name(label).text(), description)
                         : PublishTokenApi.create(RolloutCommand.name(label).text(), description);
-        return node.withClient(client -> node.show(System.out, client.exchange(call), TokenCommand::printCreated));
+        return node.withClient(client -> {
+            node.show(System.out, client.exchange(call), TokenCommand::printCreated);
+            if (download
+                    && client.send(FollowApi.list()).items().stream()
+                            .noneMatch(it -> it.name().equalsIgnoreCase(label))) {
+                System.err.println(
+                        "warning: this node does not follow that label, so the token reads nothing until it does");
+            }
+        });
     }
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the tokens, without their secrets.")

@@ -16,7 +16,7 @@ import org.nonos.mesh.apps.releases.follow.FolderTable;
 import org.nonos.mesh.apps.releases.follow.FollowStatus;
 import org.nonos.mesh.apps.releases.follow.FollowTable;
 import org.nonos.mesh.apps.sharing.service.zone.FollowedLabels;
-import org.nonos.mesh.gateway.service.web.DownloadScope;
+import org.nonos.mesh.gateway.service.feature.FollowedReleases;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.rollout.Release;
 import org.nonos.mesh.rollout.RolloutFailure;
@@ -27,7 +27,7 @@ import org.nonos.mesh.rollout.writer.ListenAddress;
 import org.nonos.mesh.zone.Label;
 
 /** The one list of all follows: the node's own sites and seeds, and the folders that commands write. Its calls do not block. */
-public final class FollowList implements FollowedLabels, DownloadScope.Releases {
+public final class FollowList implements FollowedLabels, FollowedReleases {
     private static final String SEE_JOB = "The folder is not up to date; mesh service jobs says why.";
 
     private final FollowTable table;

@@ -199,7 +199,7 @@ public final class TicketTable {
         if (reply.equals(Optional.of(ZoneReply.Refusal.NO_CONSENT))) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.BAD_TICKET,
-                    "The mirror has revoked this ticket; ask its operator for a new one.");
+                    "The mirror has revoked this ticket, or has suspended it after a restore; ask its operator.");
         }
         HeldTicket held = new HeldTicket(
                 ticket, reply.filter(ZoneReply.Quota.class::isInstance).map(ZoneReply.Quota.class::cast));

@@ -107,7 +107,10 @@ class NamesTest extends WithMesh {
         owner.roles.owner().recovery().adopt(owner.owned(link));
         owner.setLabel("blog", "self", link);
         assertThat(mesh.add().get(link + "?min=1.3")).isEqualTo(newer);
-        owner.share("blog", new TreeMap<>(Map.of("f", newer, "g", new byte[1])));
+        TreeMap<String, byte[]> more = new TreeMap<>(Map.of("f", newer, "perhaps-excluded", new byte[1]));
+        assertFails(ZoneFailure.Reason.CONFLICT, () -> owner.share("blog", more));
+        owner.share("blog", newer);
+        owner.share("blog", more);
         assertThat(owner.owned(link).written().addedBytes()).isLessThan(MB / 10);
         assertThat(owner.status(link).overtaken()).isFalse();
     }

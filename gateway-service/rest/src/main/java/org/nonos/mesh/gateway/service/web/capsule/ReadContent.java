@@ -10,6 +10,7 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.feature.FollowedReleases;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard.Lookup;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -40,9 +41,9 @@ final class ReadContent {
 
     private final LayerCalls layers;
     private final RequirementGuard guard;
-    private final Optional<DownloadScope.Releases> followed;
+    private final Optional<FollowedReleases> followed;
 
-    ReadContent(LayerCalls layers, RequirementGuard guard, Optional<DownloadScope.Releases> followed) {
+    ReadContent(LayerCalls layers, RequirementGuard guard, Optional<FollowedReleases> followed) {
         this.followed = followed;
         this.guard = guard;
         this.layers = layers;
@@ -56,9 +57,9 @@ final class ReadContent {
             @RequestParam(defaultValue = "false") boolean fetch,
             @RequestParam(required = false) @Nullable List<String> require,
             @RequestHeader(name = HttpHeaders.RANGE, required = false) @Nullable String range,
-            ServerWebExchange exchange) {
+            ServerWebExchange exchange,
+            ServerHttpResponse response) {
         ServerHttpRequest caller = exchange.getRequest();
-        ServerHttpResponse response = exchange.getResponse();
         ByteString capsuleId = Params.id(id, "capsule");
         if (DownloadScope.labelOf(caller)
                 .filter(label -> followed.filter(it -> it.has(label, Params.hex(capsuleId)))
