@@ -53,6 +53,7 @@ class EveryDecoderTest {
             Map.entry("ExposedService.of", OF_THIS_NODE),
             Map.entry("ExposeHandler.add", OF_THIS_NODE),
             Map.entry("ExposeHandler.clients", OF_THIS_NODE),
+            Map.entry("ExposeHandler.confirm", OF_THIS_NODE),
             Map.entry("SettingValue.read", OF_THIS_NODE),
             Map.entry("Manifest.reread", THROUGH),
             Map.entry("Holder.reread", THROUGH),
