@@ -11425,7 +11425,7 @@ components:
         retainedBytes:
           type: integer
           format: int64
-          description: The size of the earlier versions of changed files that readers can still decrypt. It is 0 after an update that removes a file.
+          description: The size of the earlier lists of files that readers can still decrypt. It is 0 after an update that removes a file.
         wantedCopies:
           type: integer
           format: int32
