@@ -103,7 +103,7 @@ class CapsuleManagerIT {
                             }
                         });
                 assertThat(Files.readString(work.resolve(node.number() + ".log")))
-                        .doesNotContain("Events are missing");
+                        .doesNotContainPattern("Events are missing:.*operator-event");
             }
         }
     }

@@ -45,8 +45,9 @@ class CurlGuideIT {
     void theCommandsPrintWhatTheGuideSays() throws IOException {
         // A plus sign that is typed into a query reaches the node as a space.
         String script = String.join("", blocks.subList(2, blocks.size())) + """
+                reader() { api "$SERVER" "$READ_TOKEN" "$@"; }
                 reader "/capsules/$id?require=$name+0=3233" | jq -r .name    # prints report.txt
-                (reader "/capsules/$id/content?require=$name+0=1" 2>&1 || true) | grep -c proof-required    # prints 1
+                (api "$SERVER" "$DOWNLOAD_TOKEN" "/capsules/$id/content?require=$name+0=1" 2>&1 || true) | grep -c proof-required    # prints 1
                 reader "/capsules/$id/proof" | jq -r '.inputsFile | fromjson[0]'    # prints 3233
                 (reader "/capsules/$id/proof?fetch=true" 2>&1 || true) | grep -c read-only-token    # prints 1
                 """;

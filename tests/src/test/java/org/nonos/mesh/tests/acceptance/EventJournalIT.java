@@ -63,6 +63,11 @@ class EventJournalIT {
         return events;
     }
 
+    /** Each restart gives a gap for the types of hidden activity. */
+    private static List<NodeEvent> withoutGaps(List<NodeEvent> events) {
+        return events.stream().filter(it -> !it.is(EventType.GAP)).toList();
+    }
+
     private static List<NodeEvent> readUpTo(long afterId, EventType type, String capsuleId) throws IOException {
         return read(
                 EventApi.follow(afterId, Set.of(type), Set.of()),
@@ -79,8 +84,8 @@ class EventJournalIT {
 
         mesh.node(2).restart();
 
-        List<NodeEvent> events = read(
-                EventApi.follow(seen.id(), Set.of(EventType.CAPSULE_LEARNED), Set.of()), it -> it.size() == CAPSULES);
+        List<NodeEvent> events = withoutGaps(read(
+                EventApi.follow(seen.id(), Set.of(EventType.CAPSULE_LEARNED), Set.of()), it -> withoutGaps(it).size() == CAPSULES));
         assertThat(events)
                 .extracting(it -> it.get(EventAttribute.CAPSULE_ID))
                 .containsExactlyInAnyOrderElementsOf(capsules);
@@ -88,8 +93,8 @@ class EventJournalIT {
         NodeEvent first = read(EventApi.follow(seen.id()), _ -> true).getFirst();
         assertThat(first.is(EventType.GAP)).isTrue();
         assertThat(first.get(EventAttribute.TYPES))
-                .contains("link-down", "gossip-item")
-                .doesNotContain("capsule-learned", "operator-event");
+                .contains("link-down", "gossip-item", "transfer-done")
+                .doesNotContain("operator-event");
     }
 
     @Test
@@ -118,7 +123,8 @@ class EventJournalIT {
                 .filteredOn(it -> it.get(EventAttribute.HIDDEN).equals("true"))
                 .extracting(it -> it.get(EventAttribute.CAPSULE_ID))
                 .containsExactly(unlisted, unlisted, unlisted);
-        assertThat(kept).extracting(it -> it.get(EventAttribute.CAPSULE_ID)).containsExactly(listed, listed);
+        assertThat(kept.getFirst().get(EventAttribute.TYPES)).contains("transfer-done");
+        assertThat(withoutGaps(kept)).extracting(it -> it.get(EventAttribute.CAPSULE_ID)).containsExactly(listed, listed);
     }
 
     @Test
@@ -173,7 +179,7 @@ class EventJournalIT {
                         EventApi.follow(0, Set.of(EventType.CAPSULE_LEARNED, EventType.RECEIPT_VERIFIED), Set.of()),
                         names),
                 it -> it.getLast().get(EventAttribute.CAPSULE_ID).equals(proved));
-        assertThat(capsules).extracting(it -> it.get(EventAttribute.NAME)).containsOnly("proved");
+        assertThat(withoutGaps(capsules)).extracting(it -> it.get(EventAttribute.NAME)).containsOnly("proved");
     }
 
     private static String publishProved(byte[] content, TrapdoorKey key, String name) {

@@ -136,7 +136,8 @@ class ShareIT {
         restart(owner);
         owner.mesh("zone", "recover", "photos").done();
         Files.writeString(folder.resolve("new"), MARKER);
-        assertThat(owner.mesh("share", folder, "--as", "photos").done()).isEqualTo(link);
+        assertThat(owner.mesh("share", folder, "--as", "photos").refused()).contains("would add 1 file");
+        assertThat(owner.mesh("share", folder, "--as", "photos", "--force").done()).isEqualTo(link);
         assertThat(owner.client().send(ZoneApi.show("photos")).addedBytes()).isLessThan(photo.length / 2);
         mirror.process().kill();
         restart(mirror);
