@@ -32,8 +32,8 @@ export function App() {
 
 function useLink() {
   const [fragment, setFragment] = useState(location.hash);
-  // The viewer has its folder's address, so leaving it changes the history's entry and not the fragment.
-  useLayoutEffect(() => ['hashchange', 'popstate'].forEach(type => addEventListener(type, () => setFragment(location.hash))), []);
+  // The viewer has its folder's address, so opening and leaving it show only in the history's entries, and not in the fragment.
+  useLayoutEffect(() => addEventListener('popstate', () => setFragment(location.hash)), []);
   return useMemo(() => {
     try {
       check(isSecureContext, 'insecure');

@@ -98,13 +98,8 @@ final class Handover implements Closeable {
     synchronized void arrived(Path folder) throws IOException {
         Files.deleteIfExists(link.carriedOf(folder));
         Files.deleteIfExists(link.dataMarkOf(folder));
-        for (Path each : List.copyOf(watched.keySet())) {
-            if (each.startsWith(link.releases())) {
-                collectReplaced(each, watched.get(each).carried().names());
-            } else {
-                watched.remove(each);
-            }
-        }
+        watched.keySet().removeIf(it -> !it.startsWith(link.releases()));
+        watched.forEach((each, side) -> collectReplaced(each, side.carried().names()));
     }
 
     private void warnOfOpenDatabases(CarryPlan plan) throws IOException {
@@ -144,9 +139,10 @@ final class Handover implements Closeable {
 
     /** Stops watching all other folders. */
     synchronized void watchOnly(List<Path> folders) throws IOException {
-        for (Path folder : List.copyOf(watched.keySet())) {
-            if (!folders.contains(folder)) {
-                watched.remove(folder).carried().save();
+        for (Map.Entry<Path, CarryPlan.Side> each : Map.copyOf(watched).entrySet()) {
+            if (!folders.contains(each.getKey())) {
+                watched.remove(each.getKey());
+                each.getValue().carried().save();
             }
         }
         if (watched.isEmpty() && watcher.isPresent()) {

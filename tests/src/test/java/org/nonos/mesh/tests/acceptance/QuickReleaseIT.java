@@ -78,7 +78,7 @@ class QuickReleaseIT {
                                 it -> it.cost().firstDownloadBytes() < it.cost().unpatchedBytes()));
     }
 
-    /** The hook of the bad release damages every release's folder, and then fails. */
+    /** The hook of the bad release deletes a file in every release's folder, and then fails. */
     private void aRollbackRepairsTheFolderToWhichItReturns() throws IOException {
         publish("bad").done();
         assertThat(publisher
@@ -127,7 +127,7 @@ class QuickReleaseIT {
                         "--atomic",
                         "--report",
                         "--listed",
-                        "--exec=! grep -q bad '%s/version' || { echo damage | tee -a '%<s'.releases/*/library.so; exit 1; }"
+                        "--exec=! grep -q bad '%s/version' || { rm '%<s'.releases/*/library.so; exit 1; }"
                                 .formatted(work.resolve("shop")))
                 .redirectErrorStream(true)
                 .redirectOutput(work.resolve("log").toFile())

@@ -66,7 +66,7 @@ class RestoreIT {
         try (TestMesh mesh = TestMesh.of(2).start()) {
             mesh.awaitLinked();
             TestNode server = mesh.node(2);
-            server.client().send(ExposeApi.add(new NewServiceJson(9, null, false, null)));
+            server.client().send(ExposeApi.add(new NewServiceJson(9, null, true, null)));
             String ticket = server.mesh("mirror", "invite", "--quota", "1G").done();
             server.mesh("backup", work.resolve("node.zip")).done();
             restore(server);

@@ -10,6 +10,7 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -28,10 +29,10 @@ final class GitRepository implements GitIgnores.Repository, AutoCloseable {
             Pattern.compile("GIT_(DIR|WORK_TREE|INDEX_FILE|COMMON_DIR|PREFIX|\\w+_PATHSPECS|TRACE\\w*)");
 
     private final Path top;
-    private final TreeSet<String> tracked;
+    private final NavigableSet<String> tracked;
     private final Process checker;
 
-    private GitRepository(Path top, TreeSet<String> tracked) throws IOException {
+    private GitRepository(Path top, NavigableSet<String> tracked) throws IOException {
         this.top = top;
         this.tracked = tracked;
         this.checker = start(top, "check-ignore", "--stdin", "-z", "--verbose", "--non-matching", "--no-index");
