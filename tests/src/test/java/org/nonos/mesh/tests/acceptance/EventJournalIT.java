@@ -85,7 +85,8 @@ class EventJournalIT {
         mesh.node(2).restart();
 
         List<NodeEvent> events = withoutGaps(read(
-                EventApi.follow(seen.id(), Set.of(EventType.CAPSULE_LEARNED), Set.of()), it -> withoutGaps(it).size() == CAPSULES));
+                EventApi.follow(seen.id(), Set.of(EventType.CAPSULE_LEARNED), Set.of()),
+                it -> withoutGaps(it).size() == CAPSULES));
         assertThat(events)
                 .extracting(it -> it.get(EventAttribute.CAPSULE_ID))
                 .containsExactlyInAnyOrderElementsOf(capsules);
@@ -124,7 +125,9 @@ class EventJournalIT {
                 .extracting(it -> it.get(EventAttribute.CAPSULE_ID))
                 .containsExactly(unlisted, unlisted, unlisted);
         assertThat(kept.getFirst().get(EventAttribute.TYPES)).contains("transfer-done");
-        assertThat(withoutGaps(kept)).extracting(it -> it.get(EventAttribute.CAPSULE_ID)).containsExactly(listed, listed);
+        assertThat(withoutGaps(kept))
+                .extracting(it -> it.get(EventAttribute.CAPSULE_ID))
+                .containsExactly(listed, listed);
     }
 
     @Test
@@ -179,7 +182,9 @@ class EventJournalIT {
                         EventApi.follow(0, Set.of(EventType.CAPSULE_LEARNED, EventType.RECEIPT_VERIFIED), Set.of()),
                         names),
                 it -> it.getLast().get(EventAttribute.CAPSULE_ID).equals(proved));
-        assertThat(withoutGaps(capsules)).extracting(it -> it.get(EventAttribute.NAME)).containsOnly("proved");
+        assertThat(withoutGaps(capsules))
+                .extracting(it -> it.get(EventAttribute.NAME))
+                .containsOnly("proved");
     }
 
     private static String publishProved(byte[] content, TrapdoorKey key, String name) {

@@ -137,7 +137,8 @@ class ShareIT {
         owner.mesh("zone", "recover", "photos").done();
         Files.writeString(folder.resolve("new"), MARKER);
         assertThat(owner.mesh("share", folder, "--as", "photos").refused()).contains("would add 1 file");
-        assertThat(owner.mesh("share", folder, "--as", "photos", "--force").done()).isEqualTo(link);
+        assertThat(owner.mesh("share", folder, "--as", "photos", "--force").done())
+                .isEqualTo(link);
         assertThat(owner.client().send(ZoneApi.show("photos")).addedBytes()).isLessThan(photo.length / 2);
         mirror.process().kill();
         restart(mirror);
