@@ -18,6 +18,12 @@ const CAPSULE_ID = /^["'“<]?([0-9a-f]{64})["'”>]?$/i;
 const NAME = /^[a-z0-9.-]{1,40}$/i;
 
 /**
+ * The sender chooses a folder's name, which must not unpack as a hidden folder such as .ssh.
+ * @param {string} name
+ */
+const safeName = name => name.replace(/^[.-]|[^\p{L}\p{M}\p{N} ._,+@=-]/gu, '_');
+
+/**
  * Returns the name of a label below a link or a name.
  * @param {string} label
  * @param {string} target
@@ -46,7 +52,7 @@ export async function lookUp(target, signal) {
   if (capsuleId) return { target, ...await lookUpCapsule(capsuleId, signal) };
   /** @type {Api.Read} */
   const read = await send('POST', 'reads', { target }, signal);
-  const title = read.path.split('/').at(-1) || (NAME.test(target) ? target : read.folderName || `mesh-${brief(read.zoneId ?? read.kind)}`);
+  const title = read.path.split('/').at(-1) || (NAME.test(target) ? target : safeName(read.folderName ?? '') || `mesh-${brief(read.zoneId ?? read.kind)}`);
   const found = { target, title, read, contentId: read.contentId };
   switch (read.kind) {
     case 'capsule':
