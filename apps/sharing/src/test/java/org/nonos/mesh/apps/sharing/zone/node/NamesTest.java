@@ -109,7 +109,7 @@ class NamesTest extends WithMesh {
         assertThat(mesh.add().get(link + "?min=1.3")).isEqualTo(newer);
         TreeMap<String, byte[]> more = new TreeMap<>(Map.of("f", newer, "perhaps-excluded", new byte[1]));
         assertFails(ZoneFailure.Reason.CONFLICT, () -> owner.share("blog", more));
-        owner.share("blog", newer);
+        owner.forces = true;
         owner.share("blog", more);
         assertThat(owner.owned(link).written().addedBytes()).isLessThan(MB / 10);
         assertThat(owner.status(link).overtaken()).isFalse();

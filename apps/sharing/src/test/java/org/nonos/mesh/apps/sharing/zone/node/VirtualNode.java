@@ -72,6 +72,7 @@ public final class VirtualNode implements HiddenServices {
     public final VirtualNetwork network;
     public final List<VirtualNetwork.Sent> sent = Collections.synchronizedList(new ArrayList<>());
     DirectChoice choice = DirectChoice.REMEMBERED;
+    boolean forces;
     Optional<Set<NodeId>> mirrors = Optional.empty();
     public NodeRoles roles;
     public ZoneContext context;
@@ -270,7 +271,7 @@ public final class VirtualNode implements HiddenServices {
                                     Optional.empty(),
                                     false,
                                     false,
-                                    false,
+                                    forces,
                                     choice,
                                     mirrors),
                             new GivenFiles(files));
